@@ -1,6 +1,6 @@
 //! A Raft cluster as a model checker sees it: a state, and all the steps that may come next.
 //!
-//! The servers are those of the course, unchanged: a step boots a [`Member`] from a disk or hands it an input, and
+//! The servers are those of the course, unchanged: a step boots a [`RaftProcess`] from a disk or hands it an input, and
 //! collects the effects that it asks of its [`Context`], as the kernel does. What differs is the world around them.
 //! The kernel draws one future from a seed; here every future is taken.
 //!
@@ -24,7 +24,7 @@ use std::sync::{Arc, Mutex};
 use model::Op;
 use model::op::Admin;
 use protocol_raft::{
-    AppendResult, DiskWrite, Entry, Member, Message, PersistentState, Raft, RaftConfig, Role, Server, Timer,
+    AppendResult, DiskWrite, Entry, Message, PersistentState, Raft, RaftConfig, RaftProcess, Role, Server, Timer,
 };
 use sim::{Chance, Context, Digest, Disk as _, Effect, OpId, Process as _, ProcessId, Protocol as _, Time};
 use stateright::{Model, Property};
@@ -81,7 +81,7 @@ pub(crate) struct State {
 /// A server with what the kernel keeps for it.
 #[derive(Clone, Debug, Hash)]
 pub(crate) struct Node {
-    member: Member,
+    member: RaftProcess,
     disk: PersistentState,
     /// The writes that a crash would lose.
     unsynced: Vec<DiskWrite>,
@@ -302,7 +302,7 @@ fn newly_applied(before: &Server, after: &Server) -> Vec<Applied> {
 
 impl Node {
     /// Hands the server one input. Its effects take place in order, as in the kernel; what it sends is returned.
-    fn step(&mut self, id: ProcessId, input: impl FnOnce(&mut Self, &mut Context<'_, Member>)) -> Vec<Packet> {
+    fn step(&mut self, id: ProcessId, input: impl FnOnce(&mut Self, &mut Context<'_, RaftProcess>)) -> Vec<Packet> {
         let mut effects = Vec::new();
         // Any chance is as good as another: it draws only how long timers run, and that is not looked at.
         input(self, &mut Context::new(id, Time::ZERO, Time::ZERO, Chance::new(0), &mut effects));

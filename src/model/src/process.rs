@@ -34,7 +34,10 @@ pub trait RoleHandler<P: Process> {
 /// Implements [`sim::Process`] for an enum whose variants each hold a boxed [`RoleHandler`]:
 ///
 /// ```text
-/// impl_process!(Member { Server => as_server, Client }: Msg = Message, Timer = Timer, Disk = Persistent, Note = Note);
+/// impl_process!(
+///     RaftProcess { Server => as_server, Client }:
+///     Msg = Message, Timer = Timer, Disk = Persistent, Note = Note
+/// );
 /// ```
 ///
 /// `=> as_server` adds an accessor, if the variant and its type have the same name.

@@ -41,7 +41,7 @@ pub trait System: Protocol<Process: Process<Op = Op, Outcome = Outcome>> + 'stat
     /// whatever has to change together. Each other setting is then varied by itself.
     ///
     /// They must be valid with three to seven nodes. For a list of nodes, let empty mean all of them.
-    fn random_config(_dice: &mut SeededRng, _nodes: u8) -> Self::Config {
+    fn random_config(_rng: &mut SeededRng, _nodes: u8) -> Self::Config {
         Self::Config::default()
     }
 

@@ -101,8 +101,8 @@ impl ProtocolConfig {
         dispatch!(self, |P, config| P::tier_count(config))
     }
 
-    pub(crate) fn randomize(&mut self, dice: &mut SeededRng, nodes: u8) {
-        dispatch!(self, |P, config| *config = P::random_config(dice, nodes));
+    pub(crate) fn randomize(&mut self, rng: &mut SeededRng, nodes: u8) {
+        dispatch!(self, |P, config| *config = P::random_config(rng, nodes));
     }
 
     pub(crate) fn config(&self) -> &dyn Any {

@@ -4,7 +4,7 @@ use sim::{By, Change, ClockChange, Event, EventId, EventKind as Kind, Latency, L
 
 use super::{Importance, Narrate, Narration, NarrationContext, first_fitting_text, format_span};
 use crate::protocol_view::kind;
-use crate::words::{self, Names, join_with_and};
+use crate::words::{self, Names, capitalize, join_with_and};
 
 /// Actions within this time of each other share a headline.
 const GROUPING_WINDOW: Span = Span::from_millis(50);
@@ -107,21 +107,23 @@ impl Targets {
 /// Describes a group of actions of the same kind.
 fn clause<P: Narrate>(ctx: &NarrationContext<'_, P>, group: &[&Event<P>]) -> Option<Clause> {
     let targets = Targets::new(ctx.names, group.iter().filter_map(|action| action.process).collect());
-    let said = |active: &str, to_one: &str, to_many: &str| Some(targets.clause(active, to_one, to_many));
+    let clause = |active: &str, to_one: &str, to_many: &str| Some(targets.clause(active, to_one, to_many));
     match &group.last()?.kind {
-        Kind::Crashed { .. } => said("crash #", "crashes", "crash"),
-        Kind::Restarted { .. } => said("restart #", "restarts", "restart"),
-        Kind::Paused { .. } => said("pause #", "is paused", "are paused"),
-        Kind::Resumed { .. } => said("resume #", "resumes", "resume"),
-        Kind::Wiped { .. } => said("empty the disk of #", "loses its data", "lose their data"),
-        Kind::Slowed { times: 0, .. } => said("let # run at full speed", "runs at full speed", "run at full speed"),
-        Kind::Slowed { .. } => said("slow # down", "becomes slow", "become slow"),
-        Kind::FsyncSet { lies: true, .. } => said("make fsync lie on #", "has a disk that lies", "have disks that lie"),
-        Kind::FsyncSet { .. } => said("fix fsync on #", "has a disk that works", "have disks that work"),
+        Kind::Crashed { .. } => clause("crash #", "crashes", "crash"),
+        Kind::Restarted { .. } => clause("restart #", "restarts", "restart"),
+        Kind::Paused { .. } => clause("pause #", "is paused", "are paused"),
+        Kind::Resumed { .. } => clause("resume #", "resumes", "resume"),
+        Kind::Wiped { .. } => clause("empty the disk of #", "loses its data", "lose their data"),
+        Kind::Slowed { times: 0, .. } => clause("let # run at full speed", "runs at full speed", "run at full speed"),
+        Kind::Slowed { .. } => clause("slow # down", "becomes slow", "become slow"),
+        Kind::FsyncSet { lies: true, .. } => {
+            clause("make fsync lie on #", "has a disk that lies", "have disks that lie")
+        }
+        Kind::FsyncSet { .. } => clause("fix fsync on #", "has a disk that works", "have disks that work"),
         Kind::ClockSet { change, .. } => Some(clock(&targets.names, *change)),
         Kind::Expired { timer, .. } => {
             let timer = P::timer_name(*timer);
-            said(
+            clause(
                 &format!("let the {timer} timer of # run out"),
                 &format!("runs out of patience early, by its {timer} timer"),
                 &format!("run out of patience early, by their {timer} timers"),
@@ -256,23 +258,20 @@ fn sentence(names: &Names, by: By, clauses: &[Clause]) -> String {
         let active: Vec<&str> = clauses.iter().map(|clause| clause.active.as_str()).collect();
         return format!("You {}.", join_with_and(&active));
     }
-    let mut said: Vec<(&str, Vec<&str>)> = Vec::new();
+    let mut by_subject: Vec<(&str, Vec<&str>)> = Vec::new();
     for clause in clauses {
-        match said.iter_mut().find(|(subject, _)| *subject == clause.subject) {
+        match by_subject.iter_mut().find(|(subject, _)| *subject == clause.subject) {
             Some((_, predicate)) => predicate.push(&clause.predicate),
-            None => said.push((&clause.subject, vec![&clause.predicate])),
+            None => by_subject.push((&clause.subject, vec![&clause.predicate])),
         }
     }
-    let said: Vec<String> =
-        said.into_iter().map(|(subject, predicate)| format!("{subject} {}", join_with_and(&predicate))).collect();
-    let said = match said.as_slice() {
-        [] | [_] => said.concat(),
+    let parts: Vec<String> =
+        by_subject.into_iter().map(|(subject, predicate)| format!("{subject} {}", join_with_and(&predicate))).collect();
+    let text = match parts.as_slice() {
+        [] | [_] => parts.concat(),
         [first @ .., last] => format!("{}, and {last}", first.join(", ")),
     };
-    let first = said.split([' ', ',']).next().unwrap_or_default();
-    let mut letters = said.chars();
-    match letters.next().filter(|_| !names.has(first)) {
-        Some(letter) => format!("{}{}.", letter.to_uppercase(), letters.as_str()),
-        None => format!("{said}."),
-    }
+    let first_word = text.split([' ', ',']).next().unwrap_or_default();
+    let text = if names.has(first_word) { text } else { capitalize(&text) };
+    text + "."
 }

@@ -139,7 +139,7 @@ impl<P: Narrate> Simulation<P> {
 
     fn sent_because(&self, sent: EventId) -> Causes {
         self.send_reason(sent)
-            .map_or_else(Causes::none, |said| Causes::intermediate_cause(CauseLink::MessageSentDueTo, said))
+            .map_or_else(Causes::none, |trigger| Causes::intermediate_cause(CauseLink::MessageSentDueTo, trigger))
     }
 
     /// Attributes an event to the input that triggered its step.
@@ -172,8 +172,8 @@ impl<P: Narrate> Simulation<P> {
         let trace = self.timeline.trace();
         let root = trace.get(sent)?.cause?;
         let step = (root.0..sent.0).rev().filter_map(|id| trace.get(EventId(id)));
-        let said = step.filter(|event| matches!(event.kind, Kind::Noted(_) | Kind::Invoked { .. }));
-        let said = said.into_iter().find(|event| event.cause == Some(root)).map(|event| event.id);
-        Some(said.unwrap_or(root))
+        let trigger = step.filter(|event| matches!(event.kind, Kind::Noted(_) | Kind::Invoked { .. }));
+        let trigger = trigger.into_iter().find(|event| event.cause == Some(root)).map(|event| event.id);
+        Some(trigger.unwrap_or(root))
     }
 }

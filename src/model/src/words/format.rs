@@ -29,6 +29,17 @@ pub fn count_with_noun(number: u64, noun: &str) -> String {
     format!("{number} {noun}{s}")
 }
 
+/// A count with words whose plural is irregular: `1 copy`, `3 copies`.
+pub fn pluralize(number: u64, singular: &str, plural: &str) -> String {
+    format!("{number} {}", if number == 1 { singular } else { plural })
+}
+
+/// Converts the first character to upper case.
+pub fn capitalize(text: &str) -> String {
+    let mut chars = text.chars();
+    chars.next().map_or_else(String::new, |first| format!("{}{}", first.to_uppercase(), chars.as_str()))
+}
+
 /// Formats a duration, rounded down to whole milliseconds unless it is under 10 ms.
 pub fn format_span_rounded(span: Span) -> String {
     if span < Span::from_millis(10) { span.to_string() } else { Span(span.0 / 1_000 * 1_000).to_string() }

@@ -28,10 +28,11 @@ use crate::system::System;
 pub(crate) use action::links;
 pub use action::{describe_action, refusal_reason, refusal_sentence};
 pub use cause_link::describe_cause_link;
-pub(crate) use format::{clock_off, drift, share, work};
 pub use format::{
-    count_with_noun, describe_epoch, entry_range, epoch_ring_label, format_span_rounded, join_with_and, with_commas,
+    capitalize, count_with_noun, describe_epoch, entry_range, epoch_ring_label, format_span_rounded, join_with_and,
+    pluralize, with_commas,
 };
+pub(crate) use format::{clock_off, drift, share, work};
 pub use names::Names;
 pub(crate) use names::target_name;
 pub use op::{describe_admin, describe_op, describe_outcome};

@@ -18,7 +18,7 @@ use super::message::{IdempotencyKey, Message};
 use super::note::{Note, RetryReason};
 use super::server::database::append;
 use super::{Ctx, Timer};
-use crate::Member;
+use crate::AppProcess;
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Browser {
@@ -101,7 +101,7 @@ impl Browser {
     }
 }
 
-impl RoleHandler<Member> for Browser {
+impl RoleHandler<AppProcess> for Browser {
     fn start(&mut self, ctx: &mut Ctx<'_>) {
         self.dependency_cache.start(ctx);
         self.reset_timer(ctx);
@@ -127,7 +127,7 @@ impl RoleHandler<Member> for Browser {
             Timer::OpTimeout => self.give_up(ctx),
             Timer::EarliestTimeout => self.on_deadline(ctx),
             Timer::PollDependency(node) => {
-                self.dependency_cache.refresh(node, ctx);
+                self.dependency_cache.poll_dependency(node, ctx);
                 self.reset_timer(ctx);
             }
             Timer::CommitDue => {}

@@ -113,8 +113,7 @@ impl DependencyCache {
         }
     }
 
-    /// Polls a dependency again.
-    pub(super) fn refresh(&mut self, node: ProcessId, ctx: &mut Ctx<'_>) {
+    pub(super) fn poll_dependency(&mut self, node: ProcessId, ctx: &mut Ctx<'_>) {
         if let Some(need) = self.0.iter_mut().find(|need| need.node == node) {
             need.send_lookup(ctx);
         }

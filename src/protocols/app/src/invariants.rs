@@ -12,7 +12,7 @@ use super::disk::Row;
 use super::message::RequestId;
 use super::server::database::Database;
 use super::server::service::Service;
-use super::{Browser, Member};
+use super::{AppProcess, Browser};
 
 /// The invariant checker. It reports only the first violation of each invariant.
 #[derive(Clone, Debug)]
@@ -73,20 +73,26 @@ impl InvariantMonitor {
     }
 }
 
-impl Monitor<Member> for InvariantMonitor {
+impl Monitor<AppProcess> for InvariantMonitor {
     type Violation = Violation;
 
-    fn observe(&mut self, _at: Time, who: ProcessId, processes: &[Option<Member>], violations: &mut Vec<Violation>) {
+    fn observe(
+        &mut self,
+        _at: Time,
+        who: ProcessId,
+        processes: &[Option<AppProcess>],
+        violations: &mut Vec<Violation>,
+    ) {
         let mut found = Vec::new();
         let database = match processes.get(self.database.index()) {
-            Some(Some(Member::Database(database))) => Some(&**database),
+            Some(Some(AppProcess::Database(database))) => Some(&**database),
             _ => None,
         };
         match &processes[who.index()] {
-            Some(Member::Database(database)) => self.check_rows(database, processes, &mut found),
-            Some(Member::Service(service)) => self.check_service(who, service, database, &mut found),
-            Some(Member::Browser(browser)) => self.check_acknowledged(browser, &mut found),
-            Some(Member::Dependency(_)) => {}
+            Some(AppProcess::Database(database)) => self.check_rows(database, processes, &mut found),
+            Some(AppProcess::Service(service)) => self.check_service(who, service, database, &mut found),
+            Some(AppProcess::Browser(browser)) => self.check_acknowledged(browser, &mut found),
+            Some(AppProcess::Dependency(_)) => {}
             None if who == self.database => self.rows_checked = None,
             None => {}
         }
@@ -107,7 +113,7 @@ impl InvariantMonitor {
     }
 
     /// Checks the new rows. After a restart, checks every row and every acknowledged write.
-    fn check_rows(&mut self, database: &Database, processes: &[Option<Member>], found: &mut Vec<Violation>) {
+    fn check_rows(&mut self, database: &Database, processes: &[Option<AppProcess>], found: &mut Vec<Violation>) {
         let restarted = self.rows_checked.is_none();
         if restarted {
             self.first_row = LiteMap::new();
@@ -123,7 +129,7 @@ impl InvariantMonitor {
         }
     }
 
-    fn check_row(&mut self, row_index: u64, row: &Row, processes: &[Option<Member>], found: &mut Vec<Violation>) {
+    fn check_row(&mut self, row_index: u64, row: &Row, processes: &[Option<AppProcess>], found: &mut Vec<Violation>) {
         let (client, op) = (row.op_id.client, row.op.clone());
         if self.first_row.try_insert(row.op_id, row_index).is_some() {
             let first = *self.first_row.get(&row.op_id).unwrap_or(&row_index);
@@ -133,7 +139,7 @@ impl InvariantMonitor {
             found.push(Violation::FailedOrderCommitted { service: row.sent_by, client, op: op.clone(), row_index });
         }
         let placed = match processes.get(client.index()) {
-            Some(Some(Member::Browser(browser))) if client.0 >= self.nodes => has_placed(browser, row),
+            Some(Some(AppProcess::Browser(browser))) if client.0 >= self.nodes => has_placed(browser, row),
             _ => false,
         };
         if !placed {

@@ -35,7 +35,7 @@ pub use config::{AppConfig, BrokenAppRules, Dependency, DependencyCaller, Lookup
 use server::dependency::DependencyServer;
 
 /// A process's access to the simulator during one step.
-pub(crate) type Ctx<'a> = Context<'a, Member>;
+pub(crate) type Ctx<'a> = Context<'a, AppProcess>;
 
 /// An application. Ids go to the services first, then the database, the dependencies and the clients.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -46,9 +46,8 @@ pub struct App {
     pub config: Arc<AppConfig>,
 }
 
-/// A process of the application.
 #[derive(Clone, Debug)]
-pub enum Member {
+pub enum AppProcess {
     /// Handles requests.
     Service(Box<Service>),
     /// Stores the orders.
@@ -117,7 +116,7 @@ impl App {
     }
 }
 
-impl Member {
+impl AppProcess {
     /// Returns its cache entry for a dependency, if it calls that one.
     fn cached(&self, dependency: ProcessId) -> Option<&CachedDependency> {
         let cache = match self {
@@ -130,7 +129,7 @@ impl Member {
 }
 
 impl Protocol for App {
-    type Process = Member;
+    type Process = AppProcess;
     type Monitor = InvariantMonitor;
 
     const TIMERS: &[(&str, Timer)] = &[
@@ -146,20 +145,20 @@ impl Protocol for App {
         self.node_count + u8::try_from(self.clients.len()).expect("a scenario has few clients")
     }
 
-    fn boot(&self, id: ProcessId, disk: &DiskState) -> Member {
+    fn boot(&self, id: ProcessId, disk: &DiskState) -> AppProcess {
         let (config, database) = (Arc::clone(&self.config), self.database_id());
         let cache = |caller| DependencyCache::for_caller(caller, self.first_dependency(), &self.config);
         if let Some(nth) = id.0.checked_sub(self.node_count).map(usize::from) {
             let cache = cache(DependencyCaller::Browser);
-            return Member::Browser(Box::new(Browser::new(nth, database.0, &self.clients[nth], cache, config)));
+            return AppProcess::Browser(Box::new(Browser::new(nth, database.0, &self.clients[nth], cache, config)));
         }
         match self.role_of(id) {
             NodeRole::Service => {
                 let cache = cache(DependencyCaller::Service);
-                Member::Service(Box::new(Service::new(database, cache, config, disk.clone())))
+                AppProcess::Service(Box::new(Service::new(database, cache, config, disk.clone())))
             }
-            NodeRole::Database => Member::Database(Box::new(Database::new(config, disk.clone()))),
-            NodeRole::Dependency => Member::Dependency(Box::new(DependencyServer)),
+            NodeRole::Database => AppProcess::Database(Box::new(Database::new(config, disk.clone()))),
+            NodeRole::Dependency => AppProcess::Dependency(Box::new(DependencyServer)),
         }
     }
 
@@ -187,7 +186,7 @@ impl Protocol for App {
     }
 
     /// `service` and `dependency` count the running nodes in id order.
-    fn find(&self, role: &str, nth: u8, processes: &[Option<Member>]) -> Option<ProcessId> {
+    fn find(&self, role: &str, nth: u8, processes: &[Option<AppProcess>]) -> Option<ProcessId> {
         let role = match role {
             "service" => NodeRole::Service,
             "database" => NodeRole::Database,
@@ -210,7 +209,10 @@ impl Protocol for App {
     }
 }
 
-model::impl_process!(Member { Service, Database, Dependency, Browser }: Msg = Message, Timer = Timer, Disk = DiskState, Note = Note);
+model::impl_process!(
+    AppProcess { Service, Database, Dependency, Browser }:
+    Msg = Message, Timer = Timer, Disk = DiskState, Note = Note
+);
 
 model::chunks!(App);
 

@@ -64,11 +64,11 @@ impl System for App {
         }
     }
 
-    fn random_config(dice: &mut SeededRng, nodes: u8) -> AppConfig {
+    fn random_config(rng: &mut SeededRng, nodes: u8) -> AppConfig {
         use LookupSchedule::{AtStartup, EachRequest, EachWrite, Periodic};
         let dependency = |_| {
-            let every = Periodic(dice.random_span_near(Span::from_secs(2)));
-            Dependency::with_schedule(dice.choose(&[EachRequest, EachWrite, every, AtStartup]))
+            let every = Periodic(rng.random_span_near(Span::from_secs(2)));
+            Dependency::with_schedule(rng.choose(&[EachRequest, EachWrite, every, AtStartup]))
         };
         AppConfig { dependencies: (2..nodes.min(4)).map(dependency).collect(), ..AppConfig::default() }
     }

@@ -17,7 +17,7 @@ use model::words::{Names, describe_outcome};
 use sim::{ProcessId, Protocol as _, Timeline, World};
 
 use super::disk::DiskState;
-use super::{App, LookupSchedule, Member, Message, NodeRole, Note, Timer};
+use super::{App, AppProcess, LookupSchedule, Message, NodeRole, Note, Timer};
 
 impl ProtocolView for App {
     model::capabilities!(log, auto_hidden_nodes, figures);
@@ -33,8 +33,8 @@ impl ProtocolView for App {
 
     fn server_display(&self, id: ProcessId, state: ServerState<'_, Self>) -> ServerDisplay {
         match (state, self.role_of(id)) {
-            (ServerState::Up(Member::Service(service)), _) => state::service(service, &self.config),
-            (ServerState::Up(Member::Database(database)), _) => state::database(database),
+            (ServerState::Up(AppProcess::Service(service)), _) => state::service(service, &self.config),
+            (ServerState::Up(AppProcess::Database(database)), _) => state::database(database),
             (ServerState::Up(_), _) => state::dependency(self.dependency_config(id)),
             (ServerState::Down(disk), role) => ServerDisplay {
                 keeps_log: role == NodeRole::Database,
@@ -50,8 +50,8 @@ impl ProtocolView for App {
         }
     }
 
-    fn client_display(&self, process: &Member) -> ClientDisplay {
-        let Member::Browser(browser) = process else { unreachable!("asked of clients alone") };
+    fn client_display(&self, process: &AppProcess) -> ClientDisplay {
+        let AppProcess::Browser(browser) = process else { unreachable!("asked of clients alone") };
         ClientDisplay {
             target_server: browser.current_service(),
             acked_ops: browser.completed_ops,
@@ -127,7 +127,7 @@ impl ProtocolView for App {
                 Some(0) => "cache expired".to_owned(),
                 Some(seconds) => format!("cached, {seconds} s left"),
             },
-            (_, Some(Member::Service(service)))
+            (_, Some(AppProcess::Service(service)))
                 if self.config.connection_pool_size <= u32::from(everyone - self.node_count) / 2 =>
             {
                 format!("{} of {} connections busy", service.connections_in_use(), self.config.connection_pool_size)
@@ -176,8 +176,8 @@ impl AutoHiddenNodes<Self> for App {
 
     fn has_unanswered_caller(&self, id: ProcessId, running: ProcessLookup<'_, '_, Self>) -> bool {
         let misses = |who| match running(ProcessId(who)) {
-            Some(Member::Service(service)) => service.dependency_cache.last_lookup_timed_out(id),
-            Some(Member::Browser(browser)) => browser.dependency_cache.last_lookup_timed_out(id),
+            Some(AppProcess::Service(service)) => service.dependency_cache.last_lookup_timed_out(id),
+            Some(AppProcess::Browser(browser)) => browser.dependency_cache.last_lookup_timed_out(id),
             _ => false,
         };
         (0..sim::Protocol::population(self)).any(misses)
@@ -187,9 +187,9 @@ impl AutoHiddenNodes<Self> for App {
 /// Returns a node's persistent state, including writes not yet fsynced, if it has any.
 fn disk(state: ServerState<'_, App>) -> Option<&DiskState> {
     match state {
-        ServerState::Up(Member::Service(service)) => Some(&service.disk),
-        ServerState::Up(Member::Database(database)) => Some(&database.disk),
-        ServerState::Up(Member::Dependency(_) | Member::Browser(_)) => None,
+        ServerState::Up(AppProcess::Service(service)) => Some(&service.disk),
+        ServerState::Up(AppProcess::Database(database)) => Some(&database.disk),
+        ServerState::Up(AppProcess::Dependency(_) | AppProcess::Browser(_)) => None,
         ServerState::Down(disk) => Some(disk),
     }
 }

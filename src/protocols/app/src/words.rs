@@ -4,7 +4,7 @@ mod headline;
 
 use model::choice::choice_name;
 use model::client::QUEUED_REQUESTS_MAX;
-use model::words::{Describe, Names, count_with_noun, describe_admin, format_span_rounded};
+use model::words::{Describe, Names, count_with_noun, describe_admin, format_span_rounded, pluralize};
 use sim::{ProcessId, Protocol as _, Span};
 
 use super::invariants::Violation;
@@ -168,7 +168,7 @@ fn tries_left(left: u32) -> String {
 }
 
 fn requests_waiting(waiting: u32) -> String {
-    if waiting == 1 { "1 request waits".to_owned() } else { format!("{waiting} requests wait") }
+    pluralize(waiting.into(), "request waits", "requests wait")
 }
 
 /// `first`, `second`, `11th`.

@@ -5,7 +5,7 @@ use model::op::Op;
 use model::process::RoleHandler;
 use sim::{OpId, ProcessId};
 
-use crate::{Ctx, Member, Message, Note, Timer};
+use crate::{BackupProcess, Ctx, Message, Note, Timer};
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Client {
@@ -14,7 +14,7 @@ pub struct Client {
     pub latest_epoch: u64,
 }
 
-impl RoleHandler<Member> for Client {
+impl RoleHandler<BackupProcess> for Client {
     fn on_message(&mut self, from: ProcessId, message: Message, ctx: &mut Ctx<'_>) {
         // Epoch 0 means that the sender gave no epoch.
         if let Message::ClientReply { epoch, .. } | Message::NotPrimary { epoch, .. } = message
@@ -42,7 +42,7 @@ impl RoleHandler<Member> for Client {
     }
 }
 
-impl ClientProtocol for Member {
+impl ClientProtocol for BackupProcess {
     const NEXT_OP_TIMER: Timer = Timer::NextClientOp;
     const RETRY_TIMER: Timer = Timer::ClientRetry;
     const GIVE_UP_TIMER: Timer = Timer::ClientOpTimeout;

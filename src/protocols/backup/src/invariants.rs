@@ -15,7 +15,7 @@ use crate::config::AckPolicy;
 use crate::disk::EpochRecord;
 use crate::log::{Command, Log, LogPosition};
 use crate::server::Server;
-use crate::{Client, Member};
+use crate::{BackupProcess, Client};
 
 /// The invariant checker. It reports only the first violation of each invariant.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -106,19 +106,25 @@ impl InvariantChecker {
     }
 }
 
-impl Monitor<Member> for InvariantChecker {
+impl Monitor<BackupProcess> for InvariantChecker {
     type Violation = Violation;
 
-    fn observe(&mut self, _at: Time, who: ProcessId, processes: &[Option<Member>], violations: &mut Vec<Violation>) {
+    fn observe(
+        &mut self,
+        _at: Time,
+        who: ProcessId,
+        processes: &[Option<BackupProcess>],
+        violations: &mut Vec<Violation>,
+    ) {
         let mut found = Vec::new();
         match &processes[who.index()] {
-            Some(Member::Server(server)) => {
+            Some(BackupProcess::Server(server)) => {
                 self.check_log(server, &mut found);
                 self.check_primary(server, &mut found);
                 self.record_acks(server, &mut found);
             }
-            Some(Member::Client(client)) => self.check_durability(who, client, processes, &mut found),
-            Some(Member::Monitor(monitor)) => self.track_in_sync(monitor.persistent.epoch),
+            Some(BackupProcess::Client(client)) => self.check_durability(who, client, processes, &mut found),
+            Some(BackupProcess::Monitor(monitor)) => self.track_in_sync(monitor.persistent.epoch),
             None => self.on_crash(who),
         }
         violations.extend(found.into_iter().filter(|violation| violation.mark_reported(&mut self.reported)));
@@ -232,7 +238,7 @@ impl InvariantChecker {
         &mut self,
         who: ProcessId,
         client: &Client,
-        processes: &[Option<Member>],
+        processes: &[Option<BackupProcess>],
         found: &mut Vec<Violation>,
     ) {
         let inner = &client.base_client;
@@ -245,7 +251,8 @@ impl InvariantChecker {
             return;
         }
         self.acknowledged.push(write);
-        let primaries = processes.iter().flatten().filter_map(Member::as_server).filter(|server| server.is_primary());
+        let primaries =
+            processes.iter().flatten().filter_map(BackupProcess::as_server).filter(|server| server.is_primary());
         let present = primaries.max_by_key(|server| server.persistent.epoch.number);
         let lacks = |server: &&Server| self.is_latest(server.persistent.epoch.number) && self.lacks(server, &write);
         found.extend(present.filter(lacks).map(|server| write_lost(server, &write)));

@@ -37,7 +37,7 @@ use self::server::{BackupProgress, PrimaryState, Server};
 pub use config::{AckPolicy, BrokenBackupRules, PrimaryBackupConfig, PromotionPolicy, RejoinPolicy};
 
 /// A process's access to the simulator during one step.
-pub(crate) type Ctx<'a> = Context<'a, Member>;
+pub(crate) type Ctx<'a> = Context<'a, BackupProcess>;
 
 /// The epoch that every run starts in.
 const FIRST_EPOCH: u64 = 1;
@@ -51,9 +51,8 @@ pub struct Backup {
     pub config: Arc<PrimaryBackupConfig>,
 }
 
-/// A process of the cluster.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub enum Member {
+pub enum BackupProcess {
     /// Holds the log, as primary or as backup.
     Server(Box<Server>),
     /// Decides which server is primary.
@@ -93,7 +92,7 @@ impl Backup {
 }
 
 impl Protocol for Backup {
-    type Process = Member;
+    type Process = BackupProcess;
     type Monitor = InvariantChecker;
 
     const TIMERS: &[(&str, Timer)] = &Timer::NAMED;
@@ -112,15 +111,15 @@ impl Protocol for Backup {
         DiskState { epoch, ..DiskState::default() }
     }
 
-    fn boot(&self, id: ProcessId, disk: &DiskState) -> Member {
+    fn boot(&self, id: ProcessId, disk: &DiskState) -> BackupProcess {
         let (servers, config) = (self.server_count(), Arc::clone(&self.config));
         match id.0.checked_sub(servers) {
-            None => Member::Server(Box::new(Server::new(id, servers, config, disk.clone()))),
-            Some(0) => Member::Monitor(Box::new(FailoverMonitor::new(servers, config, disk.clone()))),
+            None => BackupProcess::Server(Box::new(Server::new(id, servers, config, disk.clone()))),
+            Some(0) => BackupProcess::Monitor(Box::new(FailoverMonitor::new(servers, config, disk.clone()))),
             Some(nth) => {
                 let nth = usize::from(nth - 1);
                 let inner = model::client::Client::new(nth, servers, &self.clients[nth]);
-                Member::Client(Box::new(Client { base_client: inner, latest_epoch: 0 }))
+                BackupProcess::Client(Box::new(Client { base_client: inner, latest_epoch: 0 }))
             }
         }
     }
@@ -135,8 +134,8 @@ impl Protocol for Backup {
     }
 
     /// `primary` is the running primary with the highest epoch, even if stale ones exist; `backup` counts in id order.
-    fn find(&self, role: &str, nth: u8, processes: &[Option<Member>]) -> Option<ProcessId> {
-        let servers = processes.iter().flatten().filter_map(Member::as_server);
+    fn find(&self, role: &str, nth: u8, processes: &[Option<BackupProcess>]) -> Option<ProcessId> {
+        let servers = processes.iter().flatten().filter_map(BackupProcess::as_server);
         let nth = usize::from(nth);
         match role {
             "primary" => {
@@ -173,7 +172,10 @@ impl Protocol for Backup {
     }
 }
 
-model::impl_process!(Member { Server => as_server, Monitor, Client }: Msg = Message, Timer = Timer, Disk = DiskState, Note = Note);
+model::impl_process!(
+    BackupProcess { Server => as_server, Monitor, Client }:
+    Msg = Message, Timer = Timer, Disk = DiskState, Note = Note
+);
 
 model::chunks!(Backup);
 

@@ -24,7 +24,7 @@ use crate::disk::{DiskState, DiskWrite, EpochRecord};
 use crate::log::LogPosition;
 use crate::message::Message;
 use crate::note::Note;
-use crate::{Ctx, Member, PrimaryBackupConfig, Timer};
+use crate::{BackupProcess, Ctx, PrimaryBackupConfig, Timer};
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct FailoverMonitor {
@@ -67,7 +67,7 @@ impl FailoverMonitor {
     }
 }
 
-impl RoleHandler<Member> for FailoverMonitor {
+impl RoleHandler<BackupProcess> for FailoverMonitor {
     /// Watches the primary, or resumes an interrupted failover.
     fn start(&mut self, ctx: &mut Ctx<'_>) {
         let EpochRecord { number: epoch, primary, .. } = self.persistent.epoch;

@@ -13,7 +13,7 @@ use model::words::describe_outcome;
 use sim::{ProcessId, Protocol as _};
 
 use crate::config::{AckPolicy, PromotionPolicy};
-use crate::{Backup, DiskState, FIRST_EPOCH, Member, Message, Note, Timer};
+use crate::{Backup, BackupProcess, DiskState, FIRST_EPOCH, Message, Note, Timer};
 
 impl ProtocolView for Backup {
     model::capabilities!(log, quorums);
@@ -26,9 +26,9 @@ impl ProtocolView for Backup {
     fn server_display(&self, id: ProcessId, state: ServerState<'_, Self>) -> ServerDisplay {
         let keeps_log = id.0 < Backup::server_count(self);
         match state {
-            ServerState::Up(Member::Server(server)) => state::server(server, &self.config),
-            ServerState::Up(Member::Monitor(monitor)) => state::monitor(monitor),
-            ServerState::Up(Member::Client(_)) => unreachable!("process {} is a node", id.0),
+            ServerState::Up(BackupProcess::Server(server)) => state::server(server, &self.config),
+            ServerState::Up(BackupProcess::Monitor(monitor)) => state::monitor(monitor),
+            ServerState::Up(BackupProcess::Client(_)) => unreachable!("process {} is a node", id.0),
             ServerState::Down(disk) => ServerDisplay {
                 keeps_log,
                 epoch: disk.epoch.number,
@@ -39,8 +39,8 @@ impl ProtocolView for Backup {
         }
     }
 
-    fn client_display(&self, process: &Member) -> ClientDisplay {
-        let Member::Client(client) = process else { unreachable!("asked of clients alone") };
+    fn client_display(&self, process: &BackupProcess) -> ClientDisplay {
+        let BackupProcess::Client(client) = process else { unreachable!("asked of clients alone") };
         (&client.base_client).into()
     }
 
@@ -213,9 +213,9 @@ impl Backup {
 /// Returns a node's persistent state, including writes not yet fsynced, and its commit index.
 fn disk(state: ServerState<'_, Backup>) -> (&DiskState, u64) {
     match state {
-        ServerState::Up(Member::Server(server)) => (&server.persistent, server.volatile.commit_index),
-        ServerState::Up(Member::Monitor(monitor)) => (&monitor.persistent, 0),
-        ServerState::Up(Member::Client(_)) => unreachable!("only nodes have a log"),
+        ServerState::Up(BackupProcess::Server(server)) => (&server.persistent, server.volatile.commit_index),
+        ServerState::Up(BackupProcess::Monitor(monitor)) => (&monitor.persistent, 0),
+        ServerState::Up(BackupProcess::Client(_)) => unreachable!("only nodes have a log"),
         ServerState::Down(disk) => (disk, 0),
     }
 }

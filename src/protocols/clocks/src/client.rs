@@ -14,7 +14,7 @@ use crate::message::{Message, MessageBody};
 use crate::note::Note;
 use crate::stamp::{Clock, Stamp};
 use crate::step_record::StepRecord;
-use crate::{Ctx, Member, Timer, vector_slot};
+use crate::{ClocksProcess, Ctx, Timer, vector_slot};
 
 #[derive(Clone, Debug)]
 pub struct Client {
@@ -51,7 +51,7 @@ impl Client {
     }
 }
 
-impl RoleHandler<Member> for Client {
+impl RoleHandler<ClocksProcess> for Client {
     fn start(&mut self, ctx: &mut Ctx<'_>) {
         self.base_client.start(ctx);
     }
@@ -85,7 +85,7 @@ impl RoleHandler<Member> for Client {
     }
 }
 
-impl ClientProtocol for Member {
+impl ClientProtocol for ClocksProcess {
     const NEXT_OP_TIMER: Timer = Timer::ClientNextOp;
     const RETRY_TIMER: Timer = Timer::ClientRetry;
     const GIVE_UP_TIMER: Timer = Timer::ClientGiveUp;

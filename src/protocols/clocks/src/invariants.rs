@@ -10,7 +10,7 @@ use std::sync::Arc;
 use model::collections::members::Members;
 use sim::{Monitor, ProcessId, Span, Time};
 
-use crate::Member;
+use crate::ClocksProcess;
 use crate::config::{ClocksConfig, ConcurrentWritePolicy, StampKind};
 use crate::server::Replica;
 use crate::stamp::Stamp;
@@ -94,10 +94,16 @@ impl InvariantChecker {
     }
 }
 
-impl Monitor<Member> for InvariantChecker {
+impl Monitor<ClocksProcess> for InvariantChecker {
     type Violation = Violation;
 
-    fn observe(&mut self, _at: Time, who: ProcessId, processes: &[Option<Member>], violations: &mut Vec<Violation>) {
+    fn observe(
+        &mut self,
+        _at: Time,
+        who: ProcessId,
+        processes: &[Option<ClocksProcess>],
+        violations: &mut Vec<Violation>,
+    ) {
         let Some(member) = &processes[who.index()] else { return };
         let record = member.last_step_record();
         // Booting and ignoring a message are not steps, so there is nothing to check.
@@ -114,7 +120,7 @@ impl Monitor<Member> for InvariantChecker {
         }
         let mut found = Vec::new();
         self.check_order(who, record, &mut found);
-        if let Member::Replica(replica) = member {
+        if let ClocksProcess::Replica(replica) = member {
             self.check_bound(replica, &mut found);
             for resolution in &record.write_resolutions {
                 self.check_resolution(who, resolution, &mut found);
@@ -195,9 +201,9 @@ impl InvariantChecker {
 }
 
 /// Convergence: two replicas that received the same writes, in any order, hold the same versions.
-fn check_convergence(replica: &Replica, processes: &[Option<Member>], found: &mut Vec<Violation>) {
+fn check_convergence(replica: &Replica, processes: &[Option<ClocksProcess>], found: &mut Vec<Violation>) {
     let (mine, first) = (&replica.disk, replica.id());
-    let others = processes.iter().flatten().filter_map(Member::replica).filter(|other| other.id() != first);
+    let others = processes.iter().flatten().filter_map(ClocksProcess::replica).filter(|other| other.id() != first);
     for other in others.filter(|other| other.disk.received_seqs == mine.received_seqs) {
         let theirs = &other.disk.store;
         if theirs.digest() == mine.store.digest() {

@@ -42,7 +42,7 @@ pub use config::{BrokenClocksRules, ClocksConfig, ConcurrentWritePolicy, StampKi
 pub use stamp::{Clock, Stamp};
 
 /// A process's interface to the simulator during one step.
-pub(crate) type Ctx<'a> = Context<'a, Member>;
+pub(crate) type Ctx<'a> = Context<'a, ClocksProcess>;
 
 pub const REPLICAS_MAX: usize = 9;
 
@@ -55,7 +55,7 @@ pub struct Clocks {
 }
 
 #[derive(Clone, Debug)]
-pub enum Member {
+pub enum ClocksProcess {
     /// Holds the registers.
     Replica(Box<Replica>),
     /// Sends operations.
@@ -83,7 +83,7 @@ fn vector_slot(id: ProcessId, config: &ClocksConfig) -> ProcessId {
 }
 
 impl Protocol for Clocks {
-    type Process = Member;
+    type Process = ClocksProcess;
     type Monitor = InvariantChecker;
 
     const TIMERS: &[(&str, Timer)] = &Timer::NAMED;
@@ -96,14 +96,16 @@ impl Protocol for Clocks {
         ReplicaDisk::new_intact()
     }
 
-    fn boot(&self, id: ProcessId, disk: &ReplicaDisk) -> Member {
+    fn boot(&self, id: ProcessId, disk: &ReplicaDisk) -> ClocksProcess {
         let (population, config) = (self.population(), Arc::clone(&self.config));
         match id.0.checked_sub(self.replica_count) {
-            None => Member::Replica(Box::new(Replica::new(id, self.replica_count, population, config, disk.clone()))),
+            None => {
+                ClocksProcess::Replica(Box::new(Replica::new(id, self.replica_count, population, config, disk.clone())))
+            }
             Some(nth) => {
                 let nth = usize::from(nth);
                 let asking = model::client::Client::new(nth, self.replica_count, &self.clients[nth]);
-                Member::Client(Box::new(Client::new(id, population, config, asking)))
+                ClocksProcess::Client(Box::new(Client::new(id, population, config, asking)))
             }
         }
     }
@@ -118,8 +120,8 @@ impl Protocol for Clocks {
     }
 
     /// The role `replica` selects among the running replicas, in id order.
-    fn find(&self, role: &str, nth: u8, processes: &[Option<Member>]) -> Option<ProcessId> {
-        let replicas = processes.iter().flatten().filter_map(Member::replica);
+    fn find(&self, role: &str, nth: u8, processes: &[Option<ClocksProcess>]) -> Option<ProcessId> {
+        let replicas = processes.iter().flatten().filter_map(ClocksProcess::replica);
         replicas.map(Replica::id).nth(usize::from(nth)).filter(|_| role == "replica")
     }
 
@@ -134,9 +136,12 @@ impl Protocol for Clocks {
     }
 }
 
-model::impl_process!(Member { Replica => replica, Client }: Msg = Message, Timer = Timer, Disk = ReplicaDisk, Note = Note);
+model::impl_process!(
+    ClocksProcess { Replica => replica, Client }:
+    Msg = Message, Timer = Timer, Disk = ReplicaDisk, Note = Note
+);
 
-impl Member {
+impl ClocksProcess {
     pub fn clock(&self) -> &Clock {
         match self {
             Self::Replica(replica) => &replica.clock,

@@ -17,7 +17,7 @@ use sim::{OpId, ProcessId, Protocol as _};
 use crate::invariants::Invariant;
 use crate::stamp::{NO_TIME, Stamp};
 use crate::store::WriteResolution;
-use crate::{Clocks, Member, Message, MessageBody, Note, ReplicaDisk, Timer, words};
+use crate::{Clocks, ClocksProcess, Message, MessageBody, Note, ReplicaDisk, Timer, words};
 
 /// A placeholder for views that need an epoch. This protocol has none.
 const EPOCH: u64 = 0;
@@ -38,8 +38,8 @@ impl ProtocolView for Clocks {
         state::replica(disk, clock, &self.config)
     }
 
-    fn client_display(&self, process: &Member) -> ClientDisplay {
-        let Member::Client(client) = process else { unreachable!("asked of clients alone") };
+    fn client_display(&self, process: &ClocksProcess) -> ClientDisplay {
+        let ClocksProcess::Client(client) = process else { unreachable!("asked of clients alone") };
         (&client.base_client).into()
     }
 
@@ -121,7 +121,7 @@ impl ReplicatedValues<Self> for Clocks {
 }
 
 impl EventTimestamps<Self> for Clocks {
-    fn process_stamp(&self, process: &Member) -> String {
+    fn process_stamp(&self, process: &ClocksProcess) -> String {
         match &process.clock().latest_stamp {
             Stamp::Wall(NO_TIME) | Stamp::Hybrid { physical_us: NO_TIME, .. } => String::new(),
             now => now.to_string(),
@@ -144,8 +144,8 @@ impl EventTimestamps<Self> for Clocks {
 /// Returns a replica's disk, including unsynced writes, and its clock if it is up.
 fn disk(state: ServerState<'_, Clocks>) -> (&ReplicaDisk, Option<&Stamp>) {
     match state {
-        ServerState::Up(Member::Replica(replica)) => (&replica.disk, Some(&replica.clock.latest_stamp)),
-        ServerState::Up(Member::Client(_)) => unreachable!("only replicas hold anything"),
+        ServerState::Up(ClocksProcess::Replica(replica)) => (&replica.disk, Some(&replica.clock.latest_stamp)),
+        ServerState::Up(ClocksProcess::Client(_)) => unreachable!("only replicas hold anything"),
         ServerState::Down(disk) => (disk, None),
     }
 }

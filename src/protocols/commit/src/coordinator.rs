@@ -12,12 +12,12 @@ use sim::{OpId, Process as _, ProcessId, Time};
 pub(crate) use self::log::{Entry, first_decision};
 use crate::command::Command;
 use crate::config::{RETRY_INTERVAL, VOTE_TIMEOUT};
-use crate::{Cluster, CrashPoint, Ctx, Member, Message, Method, Note, Payment, Timer};
+use crate::{Cluster, CommitProcess, CrashPoint, Ctx, Message, Method, Note, Payment, Timer};
 
 /// Decides transfers while it leads.
 #[derive(Clone, Debug)]
 pub struct Coordinator {
-    pub(crate) raft_member: raft::Member,
+    pub(crate) raft_process: raft::RaftProcess,
     /// The transfers in the applied part of the log, sorted by id, each with its first decision if it has one.
     pub(crate) logged: Vec<Entry>,
     /// The transfers that it is working on.
@@ -43,10 +43,10 @@ pub(crate) struct OpenTransfer {
 }
 
 impl Coordinator {
-    pub(crate) fn new(raft_member: raft::Member, cluster: Arc<Cluster>) -> Self {
+    pub(crate) fn new(raft_process: raft::RaftProcess, cluster: Arc<Cluster>) -> Self {
         let (logged, open, decided_this_step) = Default::default();
         Self {
-            raft_member,
+            raft_process,
             logged,
             open,
             decided_this_step,
@@ -58,7 +58,7 @@ impl Coordinator {
     }
 
     pub(crate) fn raft(&self) -> &raft::Server {
-        self.raft_member.server().expect("it was booted as a server")
+        self.raft_process.server().expect("it was booted as a server")
     }
 
     fn on_client_request(&mut self, id: OpId, op: &Op, ctx: &mut Ctx<'_>) {
@@ -211,7 +211,7 @@ fn reply(payment: Payment, commits: bool, ctx: &mut Ctx<'_>) {
     ctx.send(payment.id.client, Message::Reply { id: payment.id, outcome });
 }
 
-impl RoleHandler<Member> for Coordinator {
+impl RoleHandler<CommitProcess> for Coordinator {
     /// A lone coordinator leads at once, and so does the first replica of a new cluster.
     fn start(&mut self, ctx: &mut Ctx<'_>) {
         self.has_restarted = ctx.clock() > Time::ZERO;
@@ -246,6 +246,6 @@ impl RoleHandler<Member> for Coordinator {
     }
 
     fn bytes(&self) -> usize {
-        size_of::<Self>() + self.raft_member.bytes() + size_of_val(self.logged.as_slice())
+        size_of::<Self>() + self.raft_process.bytes() + size_of_val(self.logged.as_slice())
     }
 }

@@ -5,7 +5,7 @@ use std::borrow::Cow;
 use sim::{ProcessId, World};
 
 use crate::disk::Ledger;
-use crate::{Commit, InvariantMonitor, Member};
+use crate::{Commit, CommitProcess, InvariantMonitor};
 
 /// Returns the monitor, corrected for what a database that is still down has lost from its disk.
 pub(crate) fn current_monitor<'a>(system: &Commit, world: &'a World<Commit>) -> Cow<'a, InvariantMonitor> {
@@ -20,5 +20,8 @@ pub(crate) fn current_monitor<'a>(system: &Commit, world: &'a World<Commit>) -> 
 
 /// Returns a database's accounts, whether it is up or down.
 pub(crate) fn ledger(world: &World<Commit>, id: ProcessId) -> &Ledger {
-    world.process(id).and_then(Member::database).map_or_else(|| &world.disk(id).ledger, |database| &database.ledger)
+    world
+        .process(id)
+        .and_then(CommitProcess::database)
+        .map_or_else(|| &world.disk(id).ledger, |database| &database.ledger)
 }

@@ -13,7 +13,7 @@ use crate::config::{IN_DOUBT_DEADLINE, RETRY_INTERVAL};
 use crate::disk::Ledger;
 use crate::payment::ROWS;
 use crate::{
-    Authority, Cluster, Ctx, DiskWrite, InDoubtPolicy, LocalState, Member, Message, Method, Note, Payment, Timer,
+    Authority, Cluster, CommitProcess, Ctx, DiskWrite, InDoubtPolicy, LocalState, Message, Method, Note, Payment, Timer,
 };
 
 /// The most payments that wait for locks. Any more are dropped, and their senders try again.
@@ -184,7 +184,7 @@ impl Database {
     }
 }
 
-impl RoleHandler<Member> for Database {
+impl RoleHandler<CommitProcess> for Database {
     fn start(&mut self, ctx: &mut Ctx<'_>) {
         for payment in self.ledger.locks.into_iter().flatten() {
             ctx.note(Note::Recovered(payment));

@@ -6,7 +6,7 @@ use model::client::Client;
 use sim::{Monitor, OpId, ProcessId, Span, Time};
 
 use crate::disk::Ledger;
-use crate::{Cluster, Database, LocalState, Member, Method, Payment};
+use crate::{Cluster, CommitProcess, Database, LocalState, Method, Payment};
 
 model::invariants! {
     OneOutcome: "One outcome", "No transfer is committed in one place and aborted in another";
@@ -161,15 +161,23 @@ impl InvariantMonitor {
     }
 }
 
-impl Monitor<Member> for InvariantMonitor {
+impl Monitor<CommitProcess> for InvariantMonitor {
     type Violation = Violation;
 
-    fn observe(&mut self, at: Time, who: ProcessId, processes: &[Option<Member>], violations: &mut Vec<Violation>) {
+    fn observe(
+        &mut self,
+        at: Time,
+        who: ProcessId,
+        processes: &[Option<CommitProcess>],
+        violations: &mut Vec<Violation>,
+    ) {
         match (&processes[who.index()], self.cluster.side_of(who)) {
-            (Some(Member::Database(database)), Some(side)) => self.observe_database(at, side, database, violations),
+            (Some(CommitProcess::Database(database)), Some(side)) => {
+                self.observe_database(at, side, database, violations)
+            }
             (None, Some(side)) => self.down_since[side] = Some(at),
-            (Some(Member::Client(client)), _) => self.observe_client(who, client, violations),
-            (Some(Member::Coordinator(coordinator)), _) => {
+            (Some(CommitProcess::Client(client)), _) => self.observe_client(who, client, violations),
+            (Some(CommitProcess::Coordinator(coordinator)), _) => {
                 for &(payment, commits) in &coordinator.decided_this_step {
                     let place = self.place_or_insert(payment, at);
                     self.transfers[place].decision = Some(commits);

@@ -45,7 +45,7 @@ use self::payment::{Account, Payment};
 pub use config::{BrokenCommitRules, CommitConfig, CrashPoint, InDoubtPolicy, Method};
 
 /// A process's interface to the simulator during one step.
-pub(crate) type Ctx<'a> = Context<'a, Member>;
+pub(crate) type Ctx<'a> = Context<'a, CommitProcess>;
 
 /// The protocol.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -106,7 +106,7 @@ impl Cluster {
 }
 
 #[derive(Clone, Debug)]
-pub enum Member {
+pub enum CommitProcess {
     /// Decides transfers.
     Coordinator(Box<Coordinator>),
     /// Holds accounts.
@@ -133,7 +133,7 @@ pub enum Timer {
 }
 
 impl Protocol for Commit {
-    type Process = Member;
+    type Process = CommitProcess;
     type Monitor = InvariantMonitor;
 
     const TIMERS: &[(&str, Timer)] = &[
@@ -150,16 +150,19 @@ impl Protocol for Commit {
         self.cluster.node_count() + u8::try_from(self.cluster.clients.len()).expect("a scenario has few clients")
     }
 
-    fn boot(&self, id: ProcessId, disk: &DiskState) -> Member {
+    fn boot(&self, id: ProcessId, disk: &DiskState) -> CommitProcess {
         let cluster = Arc::clone(&self.cluster);
         match (cluster.side_of(id), id.index().checked_sub(cluster.node_count().into())) {
-            (Some(side), _) => Member::Database(Box::new(Database::new(side, disk.ledger.clone(), cluster))),
+            (Some(side), _) => CommitProcess::Database(Box::new(Database::new(side, disk.ledger.clone(), cluster))),
             (_, Some(nth)) => {
                 let mut client = Client::new(nth, cluster.node_count(), &cluster.clients[nth]);
                 client.target_server = cluster.clients[nth].linked_servers.first().copied().unwrap_or_default();
-                Member::Client(Box::new(client))
+                CommitProcess::Client(Box::new(client))
             }
-            _ => Member::Coordinator(Box::new(Coordinator::new(cluster.raft_of(id).boot(id, &disk.raft), cluster))),
+            _ => CommitProcess::Coordinator(Box::new(Coordinator::new(
+                cluster.raft_of(id).boot(id, &disk.raft),
+                cluster,
+            ))),
         }
     }
 
@@ -177,8 +180,8 @@ impl Protocol for Commit {
     }
 
     /// `leader` is the running coordinator that leads the highest term.
-    fn find(&self, role: &str, nth: u8, processes: &[Option<Member>]) -> Option<ProcessId> {
-        let running = || processes.iter().flatten().filter_map(Member::coordinator).map(Coordinator::raft);
+    fn find(&self, role: &str, nth: u8, processes: &[Option<CommitProcess>]) -> Option<ProcessId> {
+        let running = || processes.iter().flatten().filter_map(CommitProcess::coordinator).map(Coordinator::raft);
         let newest = running().filter(|raft| raft.is_leader()).map(|raft| raft.persistent.term).max();
         let has_role = |raft: &&raft::Server| match role {
             "leader" => raft.is_leader() && Some(raft.persistent.term) == newest,
@@ -206,7 +209,7 @@ impl Protocol for Commit {
 }
 
 model::impl_process!(
-    Member { Coordinator => coordinator, Database => database, Client }:
+    CommitProcess { Coordinator => coordinator, Database => database, Client }:
     Msg = Message, Timer = Timer, Disk = DiskState, Note = Note
 );
 

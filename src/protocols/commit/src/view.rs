@@ -16,7 +16,7 @@ use crate::command::Command;
 use crate::current_state::{current_monitor, ledger};
 use crate::disk::Ledger;
 use crate::words::describe_payment;
-use crate::{Account, Commit, Invariant, LocalState, Member, Message, Method, Note, Payment};
+use crate::{Account, Commit, CommitProcess, Invariant, LocalState, Message, Method, Note, Payment};
 
 impl ProtocolView for Commit {
     model::capabilities!(figures);
@@ -41,12 +41,12 @@ impl ProtocolView for Commit {
             on_disk(vec![rows::text("balances", list_balances(ledger, side)), rows::text("prepared", prepared)])
         };
         let inspector_groups = match (state, self.cluster.side_of(id)) {
-            (ServerState::Up(Member::Coordinator(coordinator)), _) => {
+            (ServerState::Up(CommitProcess::Coordinator(coordinator)), _) => {
                 let decisions = coordinator.logged.iter().filter(|entry| entry.decision.is_some()).count();
                 let open = rows::number("open transfers", coordinator.open.len() as u64);
                 vec![on_disk(vec![rows::number("decisions", decisions as u64)]), in_memory(open)]
             }
-            (ServerState::Up(Member::Database(database)), Some(side)) => {
+            (ServerState::Up(CommitProcess::Database(database)), Some(side)) => {
                 let waiting = list_payments(database.waiting.iter().map(|(payment, _)| *payment));
                 vec![accounts(&database.ledger, side), in_memory(rows::text("waiting", waiting))]
             }
@@ -62,7 +62,7 @@ impl ProtocolView for Commit {
             _ if !self.cluster.is_replicated() => {
                 return ServerDisplay { role: Role::Leader, ..ServerDisplay::follower_named("Coordinator") };
             }
-            ServerState::Up(Member::Coordinator(coordinator)) => ServerState::Up(&coordinator.raft_member),
+            ServerState::Up(CommitProcess::Coordinator(coordinator)) => ServerState::Up(&coordinator.raft_process),
             ServerState::Up(_) => unreachable!("asked of servers alone"),
             ServerState::Down(disk) => ServerState::Down(&disk.raft),
         };
@@ -71,8 +71,8 @@ impl ProtocolView for Commit {
         ServerDisplay { role, role_detail, epoch, ..ServerDisplay::follower_named(role_name) }
     }
 
-    fn client_display(&self, process: &Member) -> ClientDisplay {
-        let Member::Client(client) = process else { unreachable!("asked of clients alone") };
+    fn client_display(&self, process: &CommitProcess) -> ClientDisplay {
+        let CommitProcess::Client(client) = process else { unreachable!("asked of clients alone") };
         (&**client).into()
     }
 

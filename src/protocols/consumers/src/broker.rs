@@ -13,7 +13,8 @@ use crate::command::Command;
 use crate::config::CUSTOMERS;
 use crate::note::RebalanceReason;
 use crate::{
-    ConsumersConfig, Ctx, DiskState, DiskWrite, Member, Message, Note, Offsets, Record, Request, Response, Timer,
+    ConsumersConfig, ConsumersProcess, Ctx, DiskState, DiskWrite, Message, Note, Offsets, Record, Request, Response,
+    Timer,
 };
 
 /// Stores the topic, and coordinates the group.
@@ -103,7 +104,7 @@ impl Broker {
     }
 }
 
-impl RoleHandler<Member> for Broker {
+impl RoleHandler<ConsumersProcess> for Broker {
     fn start(&mut self, ctx: &mut Ctx<'_>) {
         if self.disk.logs.is_empty() {
             self.write(DiskWrite::GrowTopic(self.config.partitions as u8), ctx);

@@ -11,7 +11,8 @@ use sim::{ProcessId, Time};
 
 use crate::config::{AUTO_COMMIT_INTERVAL, BACKOFF, HEARTBEAT_INTERVAL};
 use crate::{
-    CommitMode, ConsumersConfig, Ctx, Layout, Member, Message, Note, Offsets, Record, Request, Response, Timer,
+    CommitMode, ConsumersConfig, ConsumersProcess, Ctx, Layout, Message, Note, Offsets, Record, Request, Response,
+    Timer,
 };
 
 /// A member of the group.
@@ -158,7 +159,7 @@ impl Consumer {
     }
 }
 
-impl RoleHandler<Member> for Consumer {
+impl RoleHandler<ConsumersProcess> for Consumer {
     fn start(&mut self, ctx: &mut Ctx<'_>) {
         self.has_restarted = ctx.clock() > Time::ZERO;
         self.poll(ctx);

@@ -6,7 +6,7 @@ use model::view::scene::RecordView;
 use sim::{Monitor, ProcessId, Time};
 
 use crate::config::{CUSTOMERS, PARTITIONS_MAX};
-use crate::{CommitMode, Consumer, ConsumersConfig, Layout, Member, Message, Record, Request};
+use crate::{CommitMode, Consumer, ConsumersConfig, ConsumersProcess, Layout, Message, Record, Request};
 
 const PARTITIONS: usize = PARTITIONS_MAX as usize;
 const UNTOUCHED: RecordView = RecordView { parcels: 0, skipped_repeats: 0, is_lost: false, is_overtaken: false };
@@ -83,7 +83,12 @@ impl InvariantMonitor {
         }
     }
 
-    fn second_owner(&self, who: ProcessId, consumer: &Consumer, processes: &[Option<Member>]) -> Option<Violation> {
+    fn second_owner(
+        &self,
+        who: ProcessId,
+        consumer: &Consumer,
+        processes: &[Option<ConsumersProcess>],
+    ) -> Option<Violation> {
         let generation = consumer.generation;
         self.layout.consumers().filter(|id| *id != who).find_map(|id| {
             let other = processes[id.index()].as_ref()?.consumer().filter(|other| other.generation == generation)?;
@@ -114,25 +119,31 @@ impl InvariantMonitor {
     }
 }
 
-impl Monitor<Member> for InvariantMonitor {
+impl Monitor<ConsumersProcess> for InvariantMonitor {
     type Violation = Violation;
 
-    fn observe(&mut self, _at: Time, who: ProcessId, processes: &[Option<Member>], violations: &mut Vec<Violation>) {
+    fn observe(
+        &mut self,
+        _at: Time,
+        who: ProcessId,
+        processes: &[Option<ConsumersProcess>],
+        violations: &mut Vec<Violation>,
+    ) {
         let warehouse_keeps_offsets = self.config.commit_mode == CommitMode::WithResult;
         match &processes[who.index()] {
-            Some(Member::Consumer(consumer)) => {
+            Some(ConsumersProcess::Consumer(consumer)) => {
                 if let Some(violation) = self.second_owner(who, consumer, processes) {
                     self.report(violation, violations);
                 }
             }
-            Some(Member::Broker(broker)) => {
+            Some(ConsumersProcess::Broker(broker)) => {
                 self.observe_topic(&broker.disk.logs);
                 if !warehouse_keeps_offsets {
                     self.observe_offsets(broker.disk.offsets, violations);
                 }
             }
             None if who == self.layout.broker() => self.is_broker_down = true,
-            Some(Member::Warehouse(warehouse)) => {
+            Some(ConsumersProcess::Warehouse(warehouse)) => {
                 if let Some(shipment) = warehouse.shipped_this_step {
                     self.observe_shipment(shipment, violations);
                 }
@@ -152,7 +163,7 @@ impl Monitor<Member> for InvariantMonitor {
     fn observe_network<'m>(
         &mut self,
         _who: ProcessId,
-        processes: &[Option<Member>],
+        processes: &[Option<ConsumersProcess>],
         undelivered: impl Iterator<Item = &'m Message>,
         violations: &mut Vec<Violation>,
     ) {
@@ -183,13 +194,13 @@ impl Monitor<Member> for InvariantMonitor {
 
 /// Returns the orders that are in a consumer's batch, or on their way to the warehouse.
 pub(crate) fn orders_in_progress<'m>(
-    processes: &[Option<Member>],
+    processes: &[Option<ConsumersProcess>],
     undelivered: impl Iterator<Item = &'m Message>,
 ) -> Vec<u32> {
     let shipping = undelivered.filter_map(|message| match message {
         Message::Request { request: Request::Ship { record, .. }, .. } => Some(record.order),
         _ => None,
     });
-    let polled = processes.iter().flatten().filter_map(Member::consumer).flat_map(|consumer| &consumer.batch);
+    let polled = processes.iter().flatten().filter_map(ConsumersProcess::consumer).flat_map(|consumer| &consumer.batch);
     polled.map(|record| record.order).chain(shipping).collect()
 }

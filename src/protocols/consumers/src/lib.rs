@@ -44,7 +44,7 @@ use self::warehouse::Warehouse;
 pub use config::{BrokenConsumerRules, CommitMode, ConsumersConfig};
 
 /// A process's interface to the simulator during one step.
-pub(crate) type Ctx<'a> = Context<'a, Member>;
+pub(crate) type Ctx<'a> = Context<'a, ConsumersProcess>;
 
 /// The protocol.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -82,7 +82,7 @@ impl Layout {
 }
 
 #[derive(Clone, Debug)]
-pub enum Member {
+pub enum ConsumersProcess {
     /// Reads partitions, and has their orders shipped.
     Consumer(Box<Consumer>),
     /// Stores the topic, and coordinates the group.
@@ -121,7 +121,7 @@ model::named_enum! {
 }
 
 impl Protocol for Consumers {
-    type Process = Member;
+    type Process = ConsumersProcess;
     type Monitor = InvariantMonitor;
 
     const TIMERS: &[(&str, Timer)] = &Timer::NAMED;
@@ -134,16 +134,18 @@ impl Protocol for Consumers {
         if id == self.layout.broker() { broker::initial_disk(&self.config) } else { DiskState::default() }
     }
 
-    fn boot(&self, id: ProcessId, disk: &DiskState) -> Member {
+    fn boot(&self, id: ProcessId, disk: &DiskState) -> ConsumersProcess {
         let (layout, config) = (self.layout, Arc::clone(&self.config));
         match id.index().checked_sub(layout.node_count().into()) {
             Some(nth) => {
                 let client = ClientConfig { linked_servers: vec![layout.broker()], ..self.clients[nth].clone() };
-                Member::Client(Box::new(Client::new(nth, layout.node_count(), &client)))
+                ConsumersProcess::Client(Box::new(Client::new(nth, layout.node_count(), &client)))
             }
-            None if id == layout.broker() => Member::Broker(Box::new(Broker::new(disk.clone(), config))),
-            None if id == layout.warehouse() => Member::Warehouse(Box::new(Warehouse::new(disk.clone(), config))),
-            None => Member::Consumer(Box::new(Consumer::new(layout, config))),
+            None if id == layout.broker() => ConsumersProcess::Broker(Box::new(Broker::new(disk.clone(), config))),
+            None if id == layout.warehouse() => {
+                ConsumersProcess::Warehouse(Box::new(Warehouse::new(disk.clone(), config)))
+            }
+            None => ConsumersProcess::Consumer(Box::new(Consumer::new(layout, config))),
         }
     }
 
@@ -162,7 +164,7 @@ impl Protocol for Consumers {
     }
 
     /// The role `consumer` selects among the running consumers, in id order.
-    fn find(&self, role: &str, nth: u8, processes: &[Option<Member>]) -> Option<ProcessId> {
+    fn find(&self, role: &str, nth: u8, processes: &[Option<ConsumersProcess>]) -> Option<ProcessId> {
         let running = self.layout.consumers().filter(|id| processes[id.index()].is_some());
         running.filter(|_| role == "consumer").nth(usize::from(nth))
     }
@@ -193,7 +195,7 @@ impl Protocol for Consumers {
 }
 
 model::impl_process!(
-    Member { Consumer => consumer, Broker => broker, Warehouse => warehouse, Client }:
+    ConsumersProcess { Consumer => consumer, Broker => broker, Warehouse => warehouse, Client }:
     Msg = Message, Timer = Timer, Disk = DiskState, Note = Note
 );
 

@@ -4,13 +4,13 @@ use model::past::PastEvents;
 use sim::{Event, EventId, EventKind, ProcessId, World};
 
 use crate::invariants::orders_in_progress;
-use crate::{CommitMode, Consumers, DiskState, Member, Message, Response};
+use crate::{CommitMode, Consumers, ConsumersProcess, DiskState, Message, Response};
 
 /// Returns the state of the broker or the warehouse, whether it is up or down.
 fn disk(world: &World<Consumers>, id: ProcessId) -> &DiskState {
     match world.process(id) {
-        Some(Member::Broker(broker)) => &broker.disk,
-        Some(Member::Warehouse(warehouse)) => &warehouse.disk,
+        Some(ConsumersProcess::Broker(broker)) => &broker.disk,
+        Some(ConsumersProcess::Warehouse(warehouse)) => &warehouse.disk,
         _ => world.disk(id),
     }
 }

@@ -13,7 +13,7 @@ use sim::{ProcessId, Protocol as _, Timeline, World};
 use crate::command::Command;
 use crate::progress::{broker_disk, committed_offsets, lost_orders};
 use crate::words::describe_offsets;
-use crate::{Consumers, DiskState, Invariant, Member, Message, Note, Request, Response};
+use crate::{Consumers, ConsumersProcess, DiskState, Invariant, Message, Note, Request, Response};
 
 impl ProtocolView for Consumers {
     model::capabilities!(figures);
@@ -41,12 +41,12 @@ impl ProtocolView for Consumers {
         let in_memory = |rows| RowGroup { title: "In memory", remark: "lost in a crash", rows };
         let parcels = |disk: &DiskState| rows::number("parcels", disk.parcels.iter().copied().map(u64::from).sum());
         let inspector_groups = match state {
-            ServerState::Up(Member::Consumer(consumer)) => vec![in_memory(vec![
+            ServerState::Up(ConsumersProcess::Consumer(consumer)) => vec![in_memory(vec![
                 rows::number("generation", consumer.generation.into()),
                 rows::text("partitions", describe_offsets(&consumer.positions)),
                 rows::number("batch", consumer.batch.len() as u64),
             ])],
-            ServerState::Up(Member::Broker(broker)) => {
+            ServerState::Up(ConsumersProcess::Broker(broker)) => {
                 let members = broker.group.members.iter().map(|member| member.id).collect();
                 let rows = vec![Row { key: "members", value: RowValue::Nodes(members) }];
                 vec![
@@ -54,10 +54,10 @@ impl ProtocolView for Consumers {
                     RowGroup { title: "The group", remark: "stored with each generation", rows },
                 ]
             }
-            ServerState::Up(Member::Warehouse(warehouse)) => vec![on_disk(vec![parcels(&warehouse.disk)])],
+            ServerState::Up(ConsumersProcess::Warehouse(warehouse)) => vec![on_disk(vec![parcels(&warehouse.disk)])],
             ServerState::Down(disk) if id == self.layout.broker() => vec![on_disk(topic_rows(disk))],
             ServerState::Down(disk) if id == self.layout.warehouse() => vec![on_disk(vec![parcels(disk)])],
-            ServerState::Up(Member::Client(_)) | ServerState::Down(_) => Vec::new(),
+            ServerState::Up(ConsumersProcess::Client(_)) | ServerState::Down(_) => Vec::new(),
         };
         ServerDisplay { inspector_groups, ..self.brief_server_display(id, state) }
     }
@@ -70,8 +70,8 @@ impl ProtocolView for Consumers {
         })
     }
 
-    fn client_display(&self, process: &Member) -> ClientDisplay {
-        let Member::Client(client) = process else { unreachable!("asked of clients alone") };
+    fn client_display(&self, process: &ConsumersProcess) -> ClientDisplay {
+        let ConsumersProcess::Client(client) = process else { unreachable!("asked of clients alone") };
         (&**client).into()
     }
 

@@ -5,7 +5,9 @@ use std::sync::Arc;
 use model::process::RoleHandler;
 use sim::{Disk as _, ProcessId};
 
-use crate::{CommitMode, ConsumersConfig, Ctx, DiskState, DiskWrite, Member, Message, Note, Record, Request, Response};
+use crate::{
+    CommitMode, ConsumersConfig, ConsumersProcess, Ctx, DiskState, DiskWrite, Message, Note, Record, Request, Response,
+};
 
 /// Ships a parcel for each request, unless the settings let it recognise a repeat.
 #[derive(Clone, Debug)]
@@ -45,7 +47,7 @@ impl Warehouse {
     }
 }
 
-impl RoleHandler<Member> for Warehouse {
+impl RoleHandler<ConsumersProcess> for Warehouse {
     fn on_message(&mut self, from: ProcessId, message: Message, ctx: &mut Ctx<'_>) {
         (self.shipped_this_step, self.skipped_this_step) = (None, None);
         let Message::Request { number, request } = message else { return };

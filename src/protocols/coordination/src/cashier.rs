@@ -17,7 +17,7 @@ use crate::command::LOCK;
 use crate::key::child_key;
 use crate::ledger::PAYOUT;
 use crate::store::{CallResult, ReadKind, StoreCall};
-use crate::{CoordinationConfig, Ctx, Member, Message, Note, ProcessIdLayout, Session, Timer};
+use crate::{CoordinationConfig, CoordinationProcess, Ctx, Message, Note, ProcessIdLayout, Session, Timer};
 
 #[derive(Clone, Debug)]
 pub struct Cashier {
@@ -106,7 +106,7 @@ impl Cashier {
     }
 }
 
-impl RoleHandler<Member> for Cashier {
+impl RoleHandler<CoordinationProcess> for Cashier {
     /// Staggers the cashiers' first rounds, starting after the first election.
     fn start(&mut self, ctx: &mut Ctx<'_>) {
         self.session.start(ctx);

@@ -15,7 +15,9 @@ use sim::{OpId, ProcessId};
 use crate::command::{Command, Decoded, PRICE, decode, set_price, workload_op};
 use crate::rollout::Rollout;
 use crate::store::{CallResult, StoreCall};
-use crate::{CoordinationConfig, Ctx, Member, Message, Note, PriceDelivery, ProcessIdLayout, Role, Session, Timer};
+use crate::{
+    CoordinationConfig, CoordinationProcess, Ctx, Message, Note, PriceDelivery, ProcessIdLayout, Role, Session, Timer,
+};
 
 #[derive(Clone, Debug)]
 pub struct Client {
@@ -142,7 +144,7 @@ impl Client {
     }
 }
 
-impl RoleHandler<Member> for Client {
+impl RoleHandler<CoordinationProcess> for Client {
     fn start(&mut self, ctx: &mut Ctx<'_>) {
         if !self.is_customer {
             self.session.start(ctx);

@@ -9,7 +9,7 @@ use model::process::RoleHandler;
 use sim::ProcessId;
 
 use crate::disk::LedgerState;
-use crate::{CoordinationConfig, Ctx, DiskWrite, Member, Message, Note};
+use crate::{CoordinationConfig, CoordinationProcess, Ctx, DiskWrite, Message, Note};
 
 /// The amount that a cashier pays out per round.
 pub(crate) const PAYOUT: i64 = 10;
@@ -26,7 +26,7 @@ impl Ledger {
     }
 }
 
-impl RoleHandler<Member> for Ledger {
+impl RoleHandler<CoordinationProcess> for Ledger {
     fn on_message(&mut self, cashier: ProcessId, message: Message, ctx: &mut Ctx<'_>) {
         let Message::LedgerRequest { fencing_token: token, balance } = message else { return };
         let (state, is_write) = (&mut self.state, balance.is_some());

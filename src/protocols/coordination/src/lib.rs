@@ -66,7 +66,7 @@ use self::shop::Shop;
 pub use config::{BrokenCoordinationRules, CoordinationConfig, PriceDelivery, ProcessIdLayout, Role};
 
 /// A process's interface to the simulator during one step.
-pub(crate) type Ctx<'a> = Context<'a, Member>;
+pub(crate) type Ctx<'a> = Context<'a, CoordinationProcess>;
 
 /// The service and its users.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -80,7 +80,7 @@ pub struct Coordination {
 }
 
 #[derive(Clone, Debug)]
-pub enum Member {
+pub enum CoordinationProcess {
     /// A server of the service.
     Server(Box<Server>),
     /// A cashier, which takes the lock and updates the book.
@@ -123,7 +123,7 @@ pub enum Timer {
 }
 
 impl Protocol for Coordination {
-    type Process = Member;
+    type Process = CoordinationProcess;
     type Monitor = InvariantMonitor;
 
     const TIMERS: &[(&str, Timer)] = &[
@@ -146,15 +146,17 @@ impl Protocol for Coordination {
         self.layout.non_client_count() + u8::try_from(self.clients.len()).expect("a scenario has few clients")
     }
 
-    fn boot(&self, id: ProcessId, disk: &DiskState) -> Member {
+    fn boot(&self, id: ProcessId, disk: &DiskState) -> CoordinationProcess {
         let (layout, config) = (self.layout, Arc::clone(&self.config));
         match layout.role_of(id) {
-            Role::Server => Member::Server(Box::new(Server::new(self.raft.boot(id, &disk.raft), layout, config))),
-            Role::Cashier(nth) => Member::Cashier(Box::new(Cashier::new(nth, layout, config))),
-            Role::Ledger => Member::Ledger(Box::new(Ledger::new(disk.ledger.clone(), config))),
-            Role::Shop(nth) => Member::Shop(Box::new(Shop::new(nth, layout, config, disk.shop_price))),
+            Role::Server => {
+                CoordinationProcess::Server(Box::new(Server::new(self.raft.boot(id, &disk.raft), layout, config)))
+            }
+            Role::Cashier(nth) => CoordinationProcess::Cashier(Box::new(Cashier::new(nth, layout, config))),
+            Role::Ledger => CoordinationProcess::Ledger(Box::new(Ledger::new(disk.ledger.clone(), config))),
+            Role::Shop(nth) => CoordinationProcess::Shop(Box::new(Shop::new(nth, layout, config, disk.shop_price))),
             Role::Client(nth) => {
-                Member::Client(Box::new(Client::new(nth, layout, config, &self.clients[usize::from(nth)])))
+                CoordinationProcess::Client(Box::new(Client::new(nth, layout, config, &self.clients[usize::from(nth)])))
             }
         }
     }
@@ -179,15 +181,17 @@ impl Protocol for Coordination {
     }
 
     /// `leader` is the running leader of the highest term, and `holder` a cashier that thinks it holds the lock.
-    fn find(&self, role: &str, nth: u8, processes: &[Option<Member>]) -> Option<ProcessId> {
+    fn find(&self, role: &str, nth: u8, processes: &[Option<CoordinationProcess>]) -> Option<ProcessId> {
         let all = (0..=u8::MAX).map(ProcessId).zip(processes).filter_map(|(id, member)| Some((id, member.as_ref()?)));
-        let leads = |member: &Member| member.server().map(|server| server.raft().is_leader());
-        let term = |member: &Member| member.server().map(|server| server.raft().persistent.term);
+        let leads = |member: &CoordinationProcess| member.server().map(|server| server.raft().is_leader());
+        let term = |member: &CoordinationProcess| member.server().map(|server| server.raft().persistent.term);
         let newest = all.clone().filter(|(_, member)| leads(member) == Some(true)).map(|(_, one)| term(one)).max();
-        let has_role = |(_, member): &(ProcessId, &Member)| match role {
+        let has_role = |(_, member): &(ProcessId, &CoordinationProcess)| match role {
             "leader" => leads(member) == Some(true) && Some(term(member)) == newest,
             "follower" => leads(member) == Some(false),
-            "holder" => matches!(member, Member::Cashier(cashier) if cashier.held_fencing_token().is_some()),
+            "holder" => {
+                matches!(member, CoordinationProcess::Cashier(cashier) if cashier.held_fencing_token().is_some())
+            }
             _ => false,
         };
         all.filter(has_role).nth(usize::from(nth)).map(|(id, _)| id)
@@ -216,9 +220,12 @@ impl Protocol for Coordination {
     }
 }
 
-model::impl_process!(Member { Server => server, Cashier, Ledger, Shop, Client }: Msg = Message, Timer = Timer, Disk = DiskState, Note = Note);
+model::impl_process!(
+    CoordinationProcess { Server => server, Cashier, Ledger, Shop, Client }:
+    Msg = Message, Timer = Timer, Disk = DiskState, Note = Note
+);
 
-impl Member {
+impl CoordinationProcess {
     /// Returns the client-side session, if this process uses the service.
     pub fn session(&self) -> Option<&Session> {
         match self {

@@ -13,11 +13,11 @@ use sim::{Effect, Process as _, ProcessId, Span};
 
 use crate::message::{ClientRequest, ServerResponse};
 use crate::store::{CallResult, KeyChange, Proposal, ReadKind, Store, StoreCall};
-use crate::{CoordinationConfig, Ctx, DiskWrite, Member, Message, Note, ProcessIdLayout, Timer};
+use crate::{CoordinationConfig, CoordinationProcess, Ctx, DiskWrite, Message, Note, ProcessIdLayout, Timer};
 
 #[derive(Clone, Debug)]
 pub struct Server {
-    pub raft_member: raft::Member,
+    pub raft_process: raft::RaftProcess,
     pub store: Store,
     /// The latest request from each client that has connected.
     connections: Vec<Connection>,
@@ -47,12 +47,12 @@ const EXPIRY_PROPOSED: i64 = i64::MAX;
 
 impl Server {
     /// Starts with an empty store, and replays the log as it learns which entries are committed.
-    pub fn new(raft_member: raft::Member, layout: ProcessIdLayout, config: Arc<CoordinationConfig>) -> Self {
-        Self { raft_member, store: Store::default(), connections: Vec::new(), deadlines: Vec::new(), layout, config }
+    pub fn new(raft_process: raft::RaftProcess, layout: ProcessIdLayout, config: Arc<CoordinationConfig>) -> Self {
+        Self { raft_process, store: Store::default(), connections: Vec::new(), deadlines: Vec::new(), layout, config }
     }
 
     pub fn raft(&self) -> &raft::Server {
-        self.raft_member.server().expect("it was booted as a server")
+        self.raft_process.server().expect("it was booted as a server")
     }
 
     /// Returns a session's deadline in local µs, if this server tracks it and hasn't proposed its expiry.
@@ -61,7 +61,7 @@ impl Server {
     }
 }
 
-impl RoleHandler<Member> for Server {
+impl RoleHandler<CoordinationProcess> for Server {
     fn start(&mut self, ctx: &mut Ctx<'_>) {
         self.step_raft(&mut |member, ctx| member.start(ctx), ctx);
     }
@@ -90,15 +90,15 @@ impl RoleHandler<Member> for Server {
     }
 
     fn bytes(&self) -> usize {
-        size_of::<Self>() + self.raft_member.bytes() + self.store.estimated_bytes()
+        size_of::<Self>() + self.raft_process.bytes() + self.store.estimated_bytes()
     }
 }
 
 /// The log.
 impl Server {
     /// Feeds Raft one input, performs its effects and applies newly committed entries.
-    fn step_raft(&mut self, input: &mut dyn FnMut(&mut raft::Member, &mut raft::Ctx<'_>), ctx: &mut Ctx<'_>) {
-        for effect in ctx.within(|inner| input(&mut self.raft_member, inner)) {
+    fn step_raft(&mut self, input: &mut dyn FnMut(&mut raft::RaftProcess, &mut raft::Ctx<'_>), ctx: &mut Ctx<'_>) {
+        for effect in ctx.within(|inner| input(&mut self.raft_process, inner)) {
             match effect {
                 Effect::Send { to, msg } => ctx.send(to, Message::Raft(msg)),
                 Effect::SetTimer { timer, after } => ctx.set_timer(Timer::Raft(timer), after),
@@ -116,7 +116,7 @@ impl Server {
         }
         let before = self.store.applied_index;
         while self.store.applied_index < self.raft().volatile.last_applied {
-            let raft = self.raft_member.server().expect("it was booted as a server");
+            let raft = self.raft_process.server().expect("it was booted as a server");
             if let Some(proposal) = self.store.apply_next(&raft.persistent.log).filter(|_| raft.is_leader()) {
                 ctx.note(Note::Committed(self.store.applied_index, Arc::new(proposal)));
             }

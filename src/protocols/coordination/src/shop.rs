@@ -8,7 +8,8 @@ use sim::{ProcessId, Span};
 use crate::command::{PRICE, price_for_shop};
 use crate::store::{CallResult, ReadKind, StoreCall};
 use crate::{
-    CoordinationConfig, Ctx, DiskWrite, Member, Message, Note, PriceDelivery, ProcessIdLayout, Session, Timer,
+    CoordinationConfig, CoordinationProcess, Ctx, DiskWrite, Message, Note, PriceDelivery, ProcessIdLayout, Session,
+    Timer,
 };
 
 #[derive(Clone, Debug)]
@@ -68,7 +69,7 @@ impl Shop {
     }
 }
 
-impl RoleHandler<Member> for Shop {
+impl RoleHandler<CoordinationProcess> for Shop {
     fn start(&mut self, ctx: &mut Ctx<'_>) {
         // Stagger the shops' sales and polls.
         let (position, shops) = (u64::from(self.nth) + 1, u64::from(self.layout.shop_count));

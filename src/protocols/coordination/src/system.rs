@@ -102,8 +102,8 @@ impl System for Coordination {
         }
     }
 
-    fn random_config(dice: &mut SeededRng, nodes: u8) -> CoordinationConfig {
-        let cashier_count = if nodes > 4 { dice.in_range_as_type(0, 2) } else { 0 };
-        CoordinationConfig { cashier_count, shop_count: dice.in_range_as_type(0, 1), ..CoordinationConfig::default() }
+    fn random_config(rng: &mut SeededRng, nodes: u8) -> CoordinationConfig {
+        let cashier_count = if nodes > 4 { rng.in_range_as_type(0, 2) } else { 0 };
+        CoordinationConfig { cashier_count, shop_count: rng.in_range_as_type(0, 1), ..CoordinationConfig::default() }
     }
 }

@@ -20,7 +20,7 @@ use sim::{ProcessId, Protocol as _, Span, Timeline, World};
 use crate::command::{BAKE, CANARIES, decode};
 use crate::key::is_parent;
 use crate::store::{Proposal, StoreCall};
-use crate::{Coordination, Invariant, Member, Message, Note, Role, Server, words};
+use crate::{Coordination, CoordinationProcess, Invariant, Message, Note, Role, Server, words};
 
 impl ProtocolView for Coordination {
     model::capabilities!(log, figures, live_settings);
@@ -57,8 +57,8 @@ impl ProtocolView for Coordination {
         ServerDisplay::follower_named(role)
     }
 
-    fn client_display(&self, process: &Member) -> ClientDisplay {
-        let Member::Client(client) = process else { unreachable!("asked of clients alone") };
+    fn client_display(&self, process: &CoordinationProcess) -> ClientDisplay {
+        let CoordinationProcess::Client(client) = process else { unreachable!("asked of clients alone") };
         ClientDisplay { target_server: Some(client.next_request_target()), ..client.op_counts }
     }
 
@@ -121,9 +121,9 @@ impl ProtocolView for Coordination {
 
     fn server_caption(&self, id: ProcessId, world: &World<Self>) -> String {
         match world.process(id) {
-            Some(Member::Shop(shop)) => format!("shows {}", shop.price),
-            Some(Member::Ledger(book)) => format!("balance {}", book.state.balance),
-            Some(Member::Cashier(cashier)) => {
+            Some(CoordinationProcess::Shop(shop)) => format!("shows {}", shop.price),
+            Some(CoordinationProcess::Ledger(book)) => format!("balance {}", book.state.balance),
+            Some(CoordinationProcess::Cashier(cashier)) => {
                 cashier.held_fencing_token().map_or_else(String::new, |lock| format!("token {lock}"))
             }
             _ => String::new(),
@@ -164,7 +164,7 @@ impl FiguresAndScenes<Self> for Coordination {
 
 impl LiveSettings<Self> for Coordination {
     fn current_value(&self, client_id: ProcessId, key: &str, running: ProcessLookup<'_, '_, Self>) -> Option<String> {
-        let Member::Client(client) = running(client_id)? else { return None };
+        let CoordinationProcess::Client(client) = running(client_id)? else { return None };
         let rollout = client.price_rollout.as_ref()?;
         match key {
             CANARIES => Some(rollout.canary_shop_count.to_string()),
@@ -185,7 +185,7 @@ impl Coordination {
 
 /// Returns the newest leader, ignoring paused ones because they serve nobody.
 fn serving_leader(world: &World<Coordination>) -> Option<&Server> {
-    let servers = world.processes().iter().flatten().filter_map(Member::server);
+    let servers = world.processes().iter().flatten().filter_map(CoordinationProcess::server);
     servers
         .filter(|server| server.raft().is_leader() && !world.is_paused(server.raft().id()))
         .max_by_key(|server| server.raft().persistent.term)
@@ -194,7 +194,7 @@ fn serving_leader(world: &World<Coordination>) -> Option<&Server> {
 /// Returns a process's Raft state. Any process that is down has a log, though it may be empty.
 fn raft_state(state: ServerState<'_, Coordination>) -> Option<ServerState<'_, Raft>> {
     match state {
-        ServerState::Up(member) => member.server().map(|server| ServerState::Up(&server.raft_member)),
+        ServerState::Up(member) => member.server().map(|server| ServerState::Up(&server.raft_process)),
         ServerState::Down(disk) => Some(ServerState::Down(&disk.raft)),
     }
 }
@@ -202,7 +202,7 @@ fn raft_state(state: ServerState<'_, Coordination>) -> Option<ServerState<'_, Ra
 /// Labels log cells with their calls, which are opaque to Raft.
 fn label_cells(cells: &mut [LogCell], state: ServerState<'_, Coordination>) {
     let log = match state {
-        ServerState::Up(Member::Server(server)) => &server.raft().persistent.log,
+        ServerState::Up(CoordinationProcess::Server(server)) => &server.raft().persistent.log,
         ServerState::Up(_) => return,
         ServerState::Down(disk) => &disk.raft.log,
     };

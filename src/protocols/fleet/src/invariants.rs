@@ -7,7 +7,7 @@ use std::sync::Arc;
 use model::collections::chunked::ChunkedVec;
 use sim::{Monitor, ProcessId, Span, Time};
 
-use crate::{FleetLayout, Member, RequiredMachines};
+use crate::{FleetLayout, FleetProcess, RequiredMachines};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum MachineStatus {
@@ -157,14 +157,14 @@ impl InvariantMonitor {
     }
 }
 
-impl Monitor<Member> for InvariantMonitor {
+impl Monitor<FleetProcess> for InvariantMonitor {
     type Violation = UnattendedRepair;
 
     fn observe(
         &mut self,
         at: Time,
         who: ProcessId,
-        processes: &[Option<Member>],
+        processes: &[Option<FleetProcess>],
         violations: &mut Vec<UnattendedRepair>,
     ) {
         self.advance_to(at);
@@ -174,7 +174,7 @@ impl Monitor<Member> for InvariantMonitor {
             self.paused[index] = false;
         }
         match process {
-            Some(Member::Operator(operator)) => {
+            Some(FleetProcess::Operator(operator)) => {
                 let Some((machine, room)) = operator.moved_machine_and_room else { return };
                 self.extra_room_time = (self.billable_extra_room_time(at), at);
                 self.machine_rooms[machine.index()] = Some(room);
@@ -184,7 +184,7 @@ impl Monitor<Member> for InvariantMonitor {
                 (0..self.layout.machine_count).for_each(|machine| self.update_machine(machine, at));
             }
             _ if index >= self.layout.machine_count => return,
-            Some(Member::Machine(machine)) if !was_up => {
+            Some(FleetProcess::Machine(machine)) if !was_up => {
                 self.technician_visits += u64::from(machine.was_repaired_by_technician);
                 if !machine.was_repaired_by_technician && !core::mem::replace(&mut self.reported, true) {
                     violations.push(UnattendedRepair { machine: who });
@@ -196,7 +196,7 @@ impl Monitor<Member> for InvariantMonitor {
         self.update_service(at);
     }
 
-    fn pauses(&mut self, at: Time, who: ProcessId, paused: bool, _processes: &[Option<Member>]) {
+    fn pauses(&mut self, at: Time, who: ProcessId, paused: bool, _processes: &[Option<FleetProcess>]) {
         self.advance_to(at);
         let Some(node) = self.paused.get_mut(who.index()) else { return };
         *node = paused;

@@ -26,7 +26,7 @@ use self::process::{Machine, MachineDisk, Note, Operator, Resource};
 pub use config::{BrokenFleetRules, FleetConfig, FleetLayout, Prices, RequiredMachines, SharedBy, SharedResource};
 
 /// A process's interface to the simulator during one step.
-pub(crate) type Ctx<'a> = Context<'a, Member>;
+pub(crate) type Ctx<'a> = Context<'a, FleetProcess>;
 
 /// The protocol. Process ids go to machines first, then shared resources, then operators.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -38,7 +38,7 @@ pub struct Fleet {
 }
 
 #[derive(Clone, Debug)]
-pub enum Member {
+pub enum FleetProcess {
     /// A machine that hosts the service.
     Machine(Box<Machine>),
     /// A resource that machines depend on.
@@ -48,7 +48,7 @@ pub enum Member {
 }
 
 impl Protocol for Fleet {
-    type Process = Member;
+    type Process = FleetProcess;
     type Monitor = InvariantMonitor;
 
     fn population(&self) -> u8 {
@@ -59,14 +59,14 @@ impl Protocol for Fleet {
         MachineDisk { never_started: true, technician_visits: 0 }
     }
 
-    fn boot(&self, id: ProcessId, disk: &MachineDisk) -> Member {
+    fn boot(&self, id: ProcessId, disk: &MachineDisk) -> FleetProcess {
         let layout = &self.layout;
         if id.0 >= layout.node_count() {
-            Member::Operator(Box::new(Operator::new(Arc::clone(layout))))
+            FleetProcess::Operator(Box::new(Operator::new(Arc::clone(layout))))
         } else if layout.shared_resource(id).is_some() {
-            Member::Resource(Box::new(Resource))
+            FleetProcess::Resource(Box::new(Resource))
         } else {
-            Member::Machine(Box::new(Machine::new(*disk, &layout.config.broken_rules)))
+            FleetProcess::Machine(Box::new(Machine::new(*disk, &layout.config.broken_rules)))
         }
     }
 
@@ -88,13 +88,16 @@ impl Protocol for Fleet {
     }
 
     /// The role `machine` selects among the machines that are in use and up, in id order.
-    fn find(&self, role: &str, nth: u8, processes: &[Option<Member>]) -> Option<ProcessId> {
+    fn find(&self, role: &str, nth: u8, processes: &[Option<FleetProcess>]) -> Option<ProcessId> {
         let mut up = (0..).zip(&processes[..self.layout.machine_count]).filter(|(_, process)| process.is_some());
         up.nth(nth.into()).map(|(id, _)| ProcessId(id)).filter(|_| role == "machine")
     }
 }
 
-model::impl_process!(Member { Machine, Resource, Operator }: Msg = Infallible, Timer = Infallible, Disk = MachineDisk, Note = Note);
+model::impl_process!(
+    FleetProcess { Machine, Resource, Operator }:
+    Msg = Infallible, Timer = Infallible, Disk = MachineDisk, Note = Note
+);
 
 model::chunks!(Fleet);
 

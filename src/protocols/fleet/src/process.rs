@@ -6,7 +6,7 @@ use model::op::{Op, Outcome};
 use model::process::RoleHandler;
 use sim::{Disk, OpId, ProcessId};
 
-use crate::{BrokenFleetRules, Ctx, FleetLayout, Member, command};
+use crate::{BrokenFleetRules, Ctx, FleetLayout, FleetProcess, command};
 
 /// An event that a process records in the trace.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
@@ -63,7 +63,7 @@ impl Machine {
     }
 }
 
-impl RoleHandler<Member> for Machine {
+impl RoleHandler<FleetProcess> for Machine {
     fn start(&mut self, ctx: &mut Ctx<'_>) {
         let write =
             if self.was_repaired_by_technician { DiskWrite::RecordTechnicianVisit } else { DiskWrite::RecordBoot };
@@ -80,7 +80,7 @@ impl RoleHandler<Member> for Machine {
 #[derive(Clone, Debug)]
 pub struct Resource;
 
-impl RoleHandler<Member> for Resource {}
+impl RoleHandler<FleetProcess> for Resource {}
 
 /// A client that moves machines between rooms, with immediate effect.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -97,7 +97,7 @@ impl Operator {
     }
 }
 
-impl RoleHandler<Member> for Operator {
+impl RoleHandler<FleetProcess> for Operator {
     fn on_request(&mut self, op: Op, ctx: &mut Ctx<'_>) {
         self.moved_machine_and_room = command::resolve_move(&op, &self.layout);
         let Some((machine, room)) = self.moved_machine_and_room else { return ctx.note(Note::OpRefused { op }) };

@@ -19,14 +19,14 @@ pub(crate) fn summary(layout: &FleetLayout, names: &Names, world: &World<Fleet>)
     items.extend((0..).map(ProcessId).take(layout.machine_count).map(|id| report.machine(id, names)));
     if let Some(prices) = &layout.config.prices {
         let bill = report.bill(prices);
-        figures.push(figure("€ a year", bill.iter().sum()));
+        figures.push(saturating_figure("€ a year", bill.iter().sum()));
         let item = |(what, euros)| SummaryItem::new(what, ["€", &with_commas(euros)].concat(), String::new());
         items.extend(BILL.into_iter().zip(bill).map(item));
     }
     Summary { figures, items }
 }
 
-fn figure(name: &str, value: u64) -> Figure {
+fn saturating_figure(name: &str, value: u64) -> Figure {
     Figure::new(name, i64::try_from(value).unwrap_or(i64::MAX))
 }
 
@@ -67,8 +67,8 @@ impl<'a> Report<'a> {
             _ => ("Years", YEAR, "Hours down a year", "Call-outs a year", "Repair tickets a year"),
         };
         let mut figures = vec![
-            figure(passed, self.minutes() / unit),
-            figure(down, self.yearly(self.minutes_down(), HOUR)),
+            saturating_figure(passed, self.minutes() / unit),
+            saturating_figure(down, self.yearly(self.minutes_down(), HOUR)),
             Figure { label: Some(label), ..figure(repairs, self.yearly(self.monitor.technician_visits, 1)) },
         ];
         // Drop the first figure to make space for the bill.

@@ -40,14 +40,14 @@ impl System for Fleet {
         FaultSearchProfile { settings_fingerprint_by_process: rooms.collect(), ..FaultSearchProfile::default() }
     }
 
-    fn random_config(dice: &mut SeededRng, _nodes: u8) -> FleetConfig {
+    fn random_config(rng: &mut SeededRng, _nodes: u8) -> FleetConfig {
         let room = SharedResource::default();
-        let second = dice.maybe(|dice| SharedResource { shared_by: dice.choose(&SharedBy::NAMED).1, ..room });
+        let second = rng.maybe(|rng| SharedResource { shared_by: rng.choose(&SharedBy::NAMED).1, ..room });
         FleetConfig {
             machine_count: Some(1),
             initial_room_count: Some(1),
             shared_resources: core::iter::once(room).chain(second).collect(),
-            prices: dice.maybe(|_| Prices {
+            prices: rng.maybe(|_| Prices {
                 per_machine_year: 600,
                 per_extra_room_year: 100,
                 per_technician_visit: 150,

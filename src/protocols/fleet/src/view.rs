@@ -12,7 +12,7 @@ use model::words::Names;
 use sim::{ProcessId, Time, Timeline, World};
 
 use crate::invariants::MachineStatus;
-use crate::{Fleet, Member, Note, SharedBy, report, scene};
+use crate::{Fleet, FleetProcess, Note, SharedBy, report, scene};
 
 impl ProtocolView for Fleet {
     model::capabilities!(figures, auto_hidden_nodes, background_faults);
@@ -23,7 +23,7 @@ impl ProtocolView for Fleet {
 
     fn server_display(&self, id: ProcessId, state: ServerState<'_, Self>) -> ServerDisplay {
         let disk = match state {
-            ServerState::Up(Member::Machine(machine)) => &machine.disk,
+            ServerState::Up(FleetProcess::Machine(machine)) => &machine.disk,
             ServerState::Down(disk) if self.layout.shared_resource(id).is_none() => disk,
             _ => return self.brief_server_display(id, state),
         };
@@ -42,8 +42,8 @@ impl ProtocolView for Fleet {
         ServerDisplay::follower_named(role)
     }
 
-    fn client_display(&self, process: &Member) -> ClientDisplay {
-        let Member::Operator(operator) = process else { unreachable!("asked of clients alone") };
+    fn client_display(&self, process: &FleetProcess) -> ClientDisplay {
+        let FleetProcess::Operator(operator) = process else { unreachable!("asked of clients alone") };
         ClientDisplay { target_server: None, acked_ops: operator.move_count, timed_out_ops: 0, failed_ops: 0 }
     }
 

@@ -6,7 +6,7 @@ use sim::{Monitor, ProcessId, Span, Time};
 use crate::node::membership::Change;
 use crate::stats::Stats;
 use crate::update::Status;
-use crate::{GossipConfig, Member};
+use crate::{GossipConfig, GossipProcess};
 
 model::invariants! {
     OwnIncarnation: "Own incarnation", "Only a node itself raises its incarnation number";
@@ -61,12 +61,18 @@ impl InvariantMonitor {
     }
 }
 
-impl Monitor<Member> for InvariantMonitor {
+impl Monitor<GossipProcess> for InvariantMonitor {
     type Violation = Violation;
 
-    fn observe(&mut self, at: Time, who: ProcessId, processes: &[Option<Member>], violations: &mut Vec<Violation>) {
+    fn observe(
+        &mut self,
+        at: Time,
+        who: ProcessId,
+        processes: &[Option<GossipProcess>],
+        violations: &mut Vec<Violation>,
+    ) {
         self.stats.observe(at, who, processes);
-        let Some(Member::Node(node)) = &processes[who.index()] else { return };
+        let Some(GossipProcess::Node(node)) = &processes[who.index()] else { return };
         for change @ &Change { update, old, .. } in &node.changes_this_step {
             if let Some(invariant) = self.broken_by(who, change)
                 && !core::mem::replace(&mut self.reported[invariant as usize], true)
@@ -76,7 +82,7 @@ impl Monitor<Member> for InvariantMonitor {
         }
     }
 
-    fn pauses(&mut self, at: Time, who: ProcessId, paused: bool, _processes: &[Option<Member>]) {
+    fn pauses(&mut self, at: Time, who: ProcessId, paused: bool, _processes: &[Option<GossipProcess>]) {
         self.stats.observe_pause(at, who, paused);
     }
 

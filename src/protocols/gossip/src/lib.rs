@@ -38,7 +38,7 @@ use self::note::Note;
 pub use config::{BrokenGossipRules, GossipConfig};
 
 /// A process's interface to the simulator during one step.
-pub(crate) type Ctx<'a> = Context<'a, Member>;
+pub(crate) type Ctx<'a> = Context<'a, GossipProcess>;
 
 /// The protocol. Process ids go to nodes first, then clients.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -51,7 +51,7 @@ pub struct Gossip {
 }
 
 #[derive(Clone, Debug)]
-pub enum Member {
+pub enum GossipProcess {
     /// A member of the cluster.
     Node(Box<Node>),
     /// A client. The cluster stores nothing, so it has nothing to ask for.
@@ -64,7 +64,7 @@ pub struct IdleClient {
     refused_ops: u32,
 }
 
-impl RoleHandler<Member> for IdleClient {
+impl RoleHandler<GossipProcess> for IdleClient {
     fn on_request(&mut self, op: Op, ctx: &mut Ctx<'_>) {
         self.refused_ops += 1;
         let id = OpId { client: ctx.id(), seq: self.refused_ops };
@@ -113,7 +113,7 @@ impl Gossip {
 }
 
 impl Protocol for Gossip {
-    type Process = Member;
+    type Process = GossipProcess;
     type Monitor = InvariantMonitor;
 
     const TIMERS: &[(&str, Timer)] = &Timer::NAMED;
@@ -122,11 +122,11 @@ impl Protocol for Gossip {
         self.node_count + self.client_count
     }
 
-    fn boot(&self, id: ProcessId, _disk: &NoDisk) -> Member {
+    fn boot(&self, id: ProcessId, _disk: &NoDisk) -> GossipProcess {
         if id.0 < self.node_count {
-            Member::Node(Box::new(Node::new(id, self.node_count, Arc::clone(&self.config))))
+            GossipProcess::Node(Box::new(Node::new(id, self.node_count, Arc::clone(&self.config))))
         } else {
-            Member::Client(Box::default())
+            GossipProcess::Client(Box::default())
         }
     }
 
@@ -139,7 +139,7 @@ impl Protocol for Gossip {
     }
 
     /// The role `member` selects among the running nodes, in id order.
-    fn find(&self, role: &str, nth: u8, processes: &[Option<Member>]) -> Option<ProcessId> {
+    fn find(&self, role: &str, nth: u8, processes: &[Option<GossipProcess>]) -> Option<ProcessId> {
         let running = self.node_ids().filter(|id| processes[id.index()].is_some());
         running.filter(|_| role == "member").nth(usize::from(nth))
     }
@@ -156,7 +156,10 @@ impl Protocol for Gossip {
     }
 }
 
-model::impl_process!(Member { Node => node, Client }: Msg = Packet, Timer = Timer, Disk = NoDisk, Note = Note);
+model::impl_process!(
+    GossipProcess { Node => node, Client }:
+    Msg = Packet, Timer = Timer, Disk = NoDisk, Note = Note
+);
 
 model::chunks!(Gossip);
 

@@ -18,7 +18,7 @@ use crate::config::{
     retransmit_limit,
 };
 use crate::update::{Status, Update};
-use crate::{Body, Ctx, GossipConfig, Member, Note, Packet, Timer};
+use crate::{Body, Ctx, GossipConfig, GossipProcess, Note, Packet, Timer};
 
 /// The most packets that a stalled node holds in each direction: memberlist's `HandoffQueueDepth`.
 const HELD_PACKETS_MAX: usize = 1_024;
@@ -138,7 +138,7 @@ impl Node {
     }
 }
 
-impl RoleHandler<Member> for Node {
+impl RoleHandler<GossipProcess> for Node {
     /// Staggers the timers, so that the nodes don't act in step. After a restart it also rejoins.
     fn start(&mut self, ctx: &mut Ctx<'_>) {
         let intervals = [

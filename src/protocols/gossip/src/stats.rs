@@ -8,7 +8,7 @@ use sim::{ProcessId, Time};
 
 use self::crash::Crash;
 use crate::node::membership::Change;
-use crate::{Member, Node};
+use crate::{GossipProcess, Node};
 
 /// The number of whole seconds over which the rate of packets is measured.
 const RATE_SECONDS: usize = 5;
@@ -100,12 +100,12 @@ impl Stats {
             + crashes.sum::<usize>()
     }
 
-    pub(crate) fn observe(&mut self, at: Time, who: ProcessId, processes: &[Option<Member>]) {
+    pub(crate) fn observe(&mut self, at: Time, who: ProcessId, processes: &[Option<GossipProcess>]) {
         if who.index() >= self.nodes.len() {
             return;
         }
         self.advance_to(at);
-        let node = processes[who.index()].as_ref().and_then(Member::node);
+        let node = processes[who.index()].as_ref().and_then(GossipProcess::node);
         if self.busy_node == Some(who) {
             self.is_stalled = node.is_some_and(|node| node.stall.is_some());
         }

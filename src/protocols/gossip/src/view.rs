@@ -12,7 +12,7 @@ use model::words::Names;
 use sim::{ProcessId, Protocol as _, Timeline, World};
 
 pub(crate) use self::scene::clusters;
-use crate::{Body, Gossip, Member, Node, Note, Packet};
+use crate::{Body, Gossip, GossipProcess, Node, Note, Packet};
 
 impl ProtocolView for Gossip {
     model::capabilities!(figures);
@@ -22,7 +22,7 @@ impl ProtocolView for Gossip {
     }
 
     fn server_display(&self, id: ProcessId, state: ServerState<'_, Self>) -> ServerDisplay {
-        let ServerState::Up(Member::Node(node)) = state else { return self.brief_server_display(id, state) };
+        let ServerState::Up(GossipProcess::Node(node)) = state else { return self.brief_server_display(id, state) };
         let dead = node.peers_believed(Belief::Dead);
         let rows = vec![
             rows::number("incarnation", node.status_of(id).incarnation.into()),
@@ -40,8 +40,8 @@ impl ProtocolView for Gossip {
         ServerDisplay::follower_named("Member")
     }
 
-    fn client_display(&self, process: &Member) -> ClientDisplay {
-        let Member::Client(client) = process else { unreachable!("asked of clients alone") };
+    fn client_display(&self, process: &GossipProcess) -> ClientDisplay {
+        let GossipProcess::Client(client) = process else { unreachable!("asked of clients alone") };
         ClientDisplay { target_server: None, acked_ops: 0, timed_out_ops: 0, failed_ops: client.refused_ops }
     }
 

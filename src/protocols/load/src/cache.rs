@@ -64,7 +64,7 @@ impl Cache {
     }
 
     pub fn contains(&self, key: u32) -> bool {
-        self.word(key) >> (key % WORD_BITS) & 1 == 1
+        self.bitmap_word(key) >> (key % WORD_BITS) & 1 == 1
     }
 
     pub fn key_count(&self) -> u32 {
@@ -83,7 +83,7 @@ impl Cache {
         }
     }
 
-    fn word(&self, key: u32) -> u64 {
+    fn bitmap_word(&self, key: u32) -> u64 {
         self.bitmap.get((key / WORD_BITS) as usize).copied().unwrap_or(0)
     }
 

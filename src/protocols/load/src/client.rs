@@ -18,7 +18,7 @@ use super::keys::{KeyMap, KeySampler};
 use super::message::{CallOptions, CallResult, Message, RequestId, ScalingMessage};
 use super::note::{CallFailure, Note};
 use super::{Ctx, Timer, exponential};
-use crate::Member;
+use crate::LoadProcess;
 pub(crate) use pool::NodePool;
 use users::Users;
 
@@ -226,7 +226,7 @@ impl Client {
     }
 }
 
-impl RoleHandler<Member> for Client {
+impl RoleHandler<LoadProcess> for Client {
     fn start(&mut self, ctx: &mut Ctx<'_>) {
         self.pool.on_timer(ctx);
         if let Some((users, count)) = self.users.as_mut().zip(self.workload.closed_loop_users) {

@@ -10,7 +10,7 @@ use sim::ProcessId;
 
 use super::message::{Message, ScalingMessage};
 use super::{Ctx, LoadConfig};
-use crate::{Member, Note};
+use crate::{LoadProcess, Note};
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct ControlPlaneNode {
@@ -29,7 +29,7 @@ impl ControlPlaneNode {
     }
 }
 
-impl RoleHandler<Member> for ControlPlaneNode {
+impl RoleHandler<LoadProcess> for ControlPlaneNode {
     fn on_message(&mut self, from: ProcessId, message: Message, ctx: &mut Ctx<'_>) {
         let once = |all: &mut Vec<ProcessId>| all.extend((!all.contains(&from)).then_some(from));
         match message {

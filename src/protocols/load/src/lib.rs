@@ -50,7 +50,7 @@ pub use config::{
 };
 
 /// The context of one step of a node or client.
-pub(crate) type Ctx<'a> = Context<'a, Member>;
+pub(crate) type Ctx<'a> = Context<'a, LoadProcess>;
 
 /// Returns a random number in `0..count`; `count` must not be 0.
 fn random_below(count: u64, ctx: &mut Ctx<'_>) -> u64 {
@@ -77,7 +77,7 @@ pub struct Load {
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub enum Member {
+pub enum LoadProcess {
     /// Serves requests and calls the next tier.
     Server(Box<Server>),
     /// Sends requests.
@@ -115,7 +115,7 @@ impl Load {
 }
 
 impl Protocol for Load {
-    type Process = Member;
+    type Process = LoadProcess;
     type Monitor = InvariantMonitor;
 
     const TIMERS: &[(&str, Timer)] = &Timer::NAMED;
@@ -129,16 +129,16 @@ impl Protocol for Load {
         NodeDisk { has_data_and_config: id.0 < self.node_count, boot_count: 0 }
     }
 
-    fn boot(&self, id: ProcessId, disk: &NodeDisk) -> Member {
+    fn boot(&self, id: ProcessId, disk: &NodeDisk) -> LoadProcess {
         match id.0.checked_sub(self.node_count) {
             None if self.is_control(id) => {
-                Member::ControlPlane(Box::new(ControlPlaneNode::new(Arc::clone(&self.config))))
+                LoadProcess::ControlPlane(Box::new(ControlPlaneNode::new(Arc::clone(&self.config))))
             }
             None => {
                 let tier = self.config.tier_of(id).expect("every node of a valid scenario is in a tier");
-                Member::Server(Box::new(Server::new(id, tier, Arc::clone(&self.config), *disk)))
+                LoadProcess::Server(Box::new(Server::new(id, tier, Arc::clone(&self.config), *disk)))
             }
-            Some(nth) => Member::Client(Box::new(Client::new(&self.config, &self.first_tier(nth.into())))),
+            Some(nth) => LoadProcess::Client(Box::new(Client::new(&self.config, &self.first_tier(nth.into())))),
         }
     }
 
@@ -163,7 +163,7 @@ impl Protocol for Load {
     }
 
     /// `busiest` ranks the running nodes by active plus queued requests, highest first; the lower id wins a tie.
-    fn find(&self, role: &str, nth: u8, processes: &[Option<Member>]) -> Option<ProcessId> {
+    fn find(&self, role: &str, nth: u8, processes: &[Option<LoadProcess>]) -> Option<ProcessId> {
         if role != "busiest" {
             return None;
         }
@@ -190,9 +190,12 @@ impl Protocol for Load {
     }
 }
 
-model::impl_process!(Member { Server => server, Client => client, ControlPlane }: Msg = Message, Timer = Timer, Disk = NodeDisk, Note = Note);
+model::impl_process!(
+    LoadProcess { Server => server, Client => client, ControlPlane }:
+    Msg = Message, Timer = Timer, Disk = NodeDisk, Note = Note
+);
 
-impl Member {
+impl LoadProcess {
     fn caller(&self) -> Option<&calls::Caller> {
         match self {
             Self::Server(server) => server.outgoing_calls.as_ref(),

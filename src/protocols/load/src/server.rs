@@ -20,7 +20,7 @@ use super::disk::{DiskWrite, NodeDisk};
 use super::keys::KeyMap;
 use super::message::{CallId, CallOptions, CallResult, CheckKind, Message, RequestId, ScalingMessage};
 use super::{Ctx, Timer, exponential, happens_with};
-use crate::{Member, Note};
+use crate::{LoadProcess, Note};
 
 /// Queues with a smaller capacity need a quiet second to count as drained.
 const SHORT_QUEUE: u32 = 20;
@@ -405,7 +405,7 @@ impl Server {
     }
 }
 
-impl RoleHandler<Member> for Server {
+impl RoleHandler<LoadProcess> for Server {
     fn start(&mut self, ctx: &mut Ctx<'_>) {
         let cold = self.cache.is_some() && self.disk.boot_count > 0;
         ctx.write(DiskWrite::IncrementBootCount);

@@ -82,37 +82,37 @@ impl System for Load {
 
     /// The last node is its own tier, called by all others except a control plane. Rates are low because every request
     /// costs several events.
-    fn random_config(dice: &mut SeededRng, nodes: u8) -> LoadConfig {
+    fn random_config(rng: &mut SeededRng, nodes: u8) -> LoadConfig {
         let step = |nth: u64| RateChange { at: Span::from_secs(4 * nth), requests_per_second: 20 };
-        let steps = (1..dice.in_range(1, 3)).map(step).collect();
+        let steps = (1..rng.in_range(1, 3)).map(step).collect();
         let control =
-            dice.maybe(|_| ControlPlane { node: ProcessId(0), zone: None, spare_startup_time: Span::from_secs(2) });
+            rng.maybe(|_| ControlPlane { node: ProcessId(0), zone: None, spare_startup_time: Span::from_secs(2) });
         let first = u8::from(control.is_some());
         let tiers = [("front\"s", first..nodes - 1), ("database", nodes - 1..nodes)].map(|(name, ids)| {
             let (usual, slow) =
-                (dice.random_span_near(Span::from_millis(10)), dice.random_span_near(Span::from_millis(200)));
-            let mixed = ServiceTime::Bimodal { usual, slow, slow_share: dice.random_share() };
+                (rng.random_span_near(Span::from_millis(10)), rng.random_span_near(Span::from_millis(200)));
+            let mixed = ServiceTime::Bimodal { usual, slow, slow_share: rng.random_share() };
             Tier {
                 name: name.to_owned(),
                 queue_capacity: 20,
-                service_time: dice.choose(&[ServiceTime::Fixed(usual), ServiceTime::Exponential(usual), mixed]),
-                cache: dice.maybe(|_| CacheConfig { key_count: 200, ..CacheConfig::default() }),
-                slow_nodes: Vec::from_iter(dice.maybe(|_| SlowNode { node: ProcessId(ids.start), slowdown_factor: 8 })),
+                service_time: rng.choose(&[ServiceTime::Fixed(usual), ServiceTime::Exponential(usual), mixed]),
+                cache: rng.maybe(|_| CacheConfig { key_count: 200, ..CacheConfig::default() }),
+                slow_nodes: Vec::from_iter(rng.maybe(|_| SlowNode { node: ProcessId(ids.start), slowdown_factor: 8 })),
                 nodes: ids.map(ProcessId).collect(),
                 ..Tier::default()
             }
         });
         let workload = Workload {
             requests_per_second: 10,
-            health_check: control.map(|_| HealthCheck::default()).or_else(|| dice.maybe(|_| HealthCheck::default())),
-            key_distribution: dice.maybe(|_| KeyDistribution { key_count: 50, ..KeyDistribution::default() }),
-            rate_changes: dice.maybe(|_| steps).unwrap_or_default(),
+            health_check: control.map(|_| HealthCheck::default()).or_else(|| rng.maybe(|_| HealthCheck::default())),
+            key_distribution: rng.maybe(|_| KeyDistribution { key_count: 50, ..KeyDistribution::default() }),
+            rate_changes: rng.maybe(|_| steps).unwrap_or_default(),
             initial_nodes_in_use: control.map(|_| 1),
             ..Workload::default()
         };
         let (fails_at, outage_duration) = (Some(Span::from_secs(5)), Some(Span::from_secs(3)));
         let zone = |nth| Zone { name: format!("zone {nth}"), fails_at, outage_duration };
-        let zones = (0..dice.in_range(0, 2)).map(zone).collect();
+        let zones = (0..rng.in_range(0, 2)).map(zone).collect();
         LoadConfig { workload, tiers: tiers.into(), zones, control_plane: control, ..LoadConfig::default() }
     }
 

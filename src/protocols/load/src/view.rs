@@ -31,7 +31,7 @@ use sim::{ProcessId, Protocol as _, Time, Timeline, World};
 
 use self::measured::Measured;
 use crate::client::RequestStats;
-use crate::{Invariant, InvariantMonitor, KeyPlacement, Load, Member, Message, Note, Timer};
+use crate::{Invariant, InvariantMonitor, KeyPlacement, Load, LoadProcess, Message, Note, Timer};
 
 /// At this many requests per second or more, messages are drawn as streams.
 const FLOOD_RATE: u32 = 200;
@@ -70,17 +70,17 @@ impl ProtocolView for Load {
 
     fn brief_server_display(&self, id: ProcessId, state: ServerState<'_, Self>) -> ServerDisplay {
         let (name, role) = match state {
-            ServerState::Up(Member::Server(server)) => (state::role_name(server), state::role(server)),
-            ServerState::Up(Member::ControlPlane(_)) => ("Control plane", Role::Follower),
-            ServerState::Up(Member::Client(_)) => unreachable!("process {} is a node", id.0),
+            ServerState::Up(LoadProcess::Server(server)) => (state::role_name(server), state::role(server)),
+            ServerState::Up(LoadProcess::ControlPlane(_)) => ("Control plane", Role::Follower),
+            ServerState::Up(LoadProcess::Client(_)) => unreachable!("process {} is a node", id.0),
             ServerState::Down(_) => ("Crashed", Role::Follower),
         };
         let epoch = self.config.tier_of(id).map_or(0, |tier| tier as u64 + 1);
         ServerDisplay { role, epoch, ..ServerDisplay::follower_named(name) }
     }
 
-    fn client_display(&self, process: &Member) -> ClientDisplay {
-        let Member::Client(client) = process else { unreachable!("asked of clients alone") };
+    fn client_display(&self, process: &LoadProcess) -> ClientDisplay {
+        let LoadProcess::Client(client) = process else { unreachable!("asked of clients alone") };
         let RequestStats { answered, refused_or_failed: refused, timed_out, .. } = client.stats;
         ClientDisplay { target_server: None, acked_ops: answered, timed_out_ops: timed_out, failed_ops: refused }
     }
@@ -144,7 +144,7 @@ impl ProtocolView for Load {
 
     /// Reports lost data, or how full the cache is.
     fn server_caption(&self, id: ProcessId, world: &World<Self>) -> String {
-        let Some(server) = world.process(id).and_then(Member::server) else { return String::new() };
+        let Some(server) = world.process(id).and_then(LoadProcess::server) else { return String::new() };
         match &server.cache {
             _ if server.has_lost_data() => "returns errors".to_owned(),
             Some(cache) if self.config.workload.key_distribution.is_some() => {
@@ -157,11 +157,11 @@ impl ProtocolView for Load {
 }
 
 impl AggregatedTraffic<Self> for Load {
-    fn client_inspector_groups(&self, process: &Member) -> Vec<RowGroup> {
+    fn client_inspector_groups(&self, process: &LoadProcess) -> Vec<RowGroup> {
         process.client().map_or_else(Vec::new, state::client)
     }
 
-    fn outcome_counts(&self, client: &Member) -> Option<OutcomeCounts> {
+    fn outcome_counts(&self, client: &LoadProcess) -> Option<OutcomeCounts> {
         let stats = client.client()?.stats;
         Some(OutcomeCounts {
             succeeded: stats.answered,

@@ -4,9 +4,9 @@ use model::client::{ClientContext, ClientProtocol, PendingOp, ServerReply};
 use model::op::{Op, OpKind};
 use sim::{OpId, ProcessId};
 
-use crate::{Member, Message, Note, Timer, command};
+use crate::{MergeProcess, Message, Note, Timer, command};
 
-impl ClientProtocol for Member {
+impl ClientProtocol for MergeProcess {
     const NEXT_OP_TIMER: Timer = Timer::NextOp;
     const RETRY_TIMER: Timer = Timer::ClientRetry;
     const GIVE_UP_TIMER: Timer = Timer::OpTimeout;

@@ -11,7 +11,7 @@ use sim::{Monitor, ProcessId, Time};
 
 use crate::config::{CapacityCheck, MergeConfig};
 use crate::state::{CrdtState, GCounterId, Totals, Update};
-use crate::{Member, REPLICAS_MAX};
+use crate::{MergeProcess, REPLICAS_MAX};
 
 pub(crate) use ground_truth::GroundTruth;
 
@@ -196,11 +196,17 @@ impl Item {
     }
 }
 
-impl Monitor<Member> for InvariantMonitor {
+impl Monitor<MergeProcess> for InvariantMonitor {
     type Violation = Violation;
 
-    fn observe(&mut self, _at: Time, who: ProcessId, processes: &[Option<Member>], violations: &mut Vec<Violation>) {
-        let Some(replica) = processes[who.index()].as_ref().and_then(Member::replica) else { return };
+    fn observe(
+        &mut self,
+        _at: Time,
+        who: ProcessId,
+        processes: &[Option<MergeProcess>],
+        violations: &mut Vec<Violation>,
+    ) {
+        let Some(replica) = processes[who.index()].as_ref().and_then(MergeProcess::replica) else { return };
         let state = &replica.disk.state;
         let before = core::mem::replace(&mut self.seen[who.index()], Arc::clone(state));
         if let Some(handled) = &replica.update_handled_this_step {

@@ -40,7 +40,7 @@ use self::state::Update;
 pub use config::{BrokenMergeRules, CapacityCheck, ListMerge, MergeConfig};
 
 /// A process's interface to the simulator during one step.
-pub(crate) type Ctx<'a> = Context<'a, Member>;
+pub(crate) type Ctx<'a> = Context<'a, MergeProcess>;
 
 pub const REPLICAS_MAX: usize = 9;
 
@@ -56,7 +56,7 @@ pub struct Merge {
 }
 
 #[derive(Clone, Debug)]
-pub enum Member {
+pub enum MergeProcess {
     /// Holds the values.
     Replica(Box<Replica>),
     /// Sends operations.
@@ -87,7 +87,7 @@ impl Merge {
 }
 
 impl Protocol for Merge {
-    type Process = Member;
+    type Process = MergeProcess;
     type Monitor = InvariantMonitor;
 
     const TIMERS: &[(&str, Timer)] = &Timer::NAMED;
@@ -96,13 +96,13 @@ impl Protocol for Merge {
         self.replica_count() + u8::try_from(self.clients.len()).expect("a scenario has few clients")
     }
 
-    fn boot(&self, id: ProcessId, disk: &ReplicaDisk) -> Member {
+    fn boot(&self, id: ProcessId, disk: &ReplicaDisk) -> MergeProcess {
         match id.index().checked_sub(self.replica_names.len()) {
             None => {
                 let (names, config) = (Arc::clone(&self.replica_names), Arc::clone(&self.config));
-                Member::Replica(Box::new(Replica::new(id, names, config, disk.clone())))
+                MergeProcess::Replica(Box::new(Replica::new(id, names, config, disk.clone())))
             }
-            Some(nth) => Member::Client(Box::new(Client::new(nth, self.replica_count(), &self.clients[nth]))),
+            Some(nth) => MergeProcess::Client(Box::new(Client::new(nth, self.replica_count(), &self.clients[nth]))),
         }
     }
 
@@ -116,8 +116,8 @@ impl Protocol for Merge {
     }
 
     /// The role `replica` selects among the running replicas, in id order.
-    fn find(&self, role: &str, nth: u8, processes: &[Option<Member>]) -> Option<ProcessId> {
-        let replicas = processes.iter().flatten().filter_map(Member::replica);
+    fn find(&self, role: &str, nth: u8, processes: &[Option<MergeProcess>]) -> Option<ProcessId> {
+        let replicas = processes.iter().flatten().filter_map(MergeProcess::replica);
         replicas.map(Replica::id).nth(usize::from(nth)).filter(|_| role == "replica")
     }
 
@@ -132,7 +132,10 @@ impl Protocol for Merge {
     }
 }
 
-model::impl_process!(Member { Replica => replica, Client }: Msg = Message, Timer = Timer, Disk = ReplicaDisk, Note = Note);
+model::impl_process!(
+    MergeProcess { Replica => replica, Client }:
+    Msg = Message, Timer = Timer, Disk = ReplicaDisk, Note = Note
+);
 
 model::chunks!(Merge);
 

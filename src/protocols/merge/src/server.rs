@@ -11,7 +11,7 @@ use sim::{Disk as _, OpId, ProcessId, Span, Time};
 
 use crate::config::{CapacityCheck, MergeConfig};
 use crate::state::{CrdtState, GCounterId, Totals, Update};
-use crate::{Ctx, Member, Message, Note, REPLICAS_MAX, ReplicaDisk, ReplicaDiskWrite, Timer};
+use crate::{Ctx, MergeProcess, Message, Note, REPLICAS_MAX, ReplicaDisk, ReplicaDiskWrite, Timer};
 
 /// The delay before anti-entropy, after a restart or a merge that changed the state.
 const ANTI_ENTROPY_DELAY: Span = Span::from_secs(4);
@@ -68,7 +68,7 @@ impl Replica {
     }
 }
 
-impl RoleHandler<Member> for Replica {
+impl RoleHandler<MergeProcess> for Replica {
     fn start(&mut self, ctx: &mut Ctx<'_>) {
         self.schedule_resend(ctx);
         self.may_differ.fill(ctx.clock() > Time::ZERO);

@@ -54,7 +54,7 @@ impl System for Merge {
         }
     }
 
-    fn random_config(dice: &mut SeededRng, _nodes: u8) -> MergeConfig {
-        MergeConfig { initial_escrow_shares: vec![dice.in_range(0, 9); 3], ..MergeConfig::default() }
+    fn random_config(rng: &mut SeededRng, _nodes: u8) -> MergeConfig {
+        MergeConfig { initial_escrow_shares: vec![rng.in_range(0, 9); 3], ..MergeConfig::default() }
     }
 }

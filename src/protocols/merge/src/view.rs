@@ -16,7 +16,7 @@ use model::words::Names;
 use sim::{ProcessId, Protocol as _, Timeline, World};
 
 use crate::state::CrdtState as Values;
-use crate::{Invariant, Member, Merge, Message, Note, words};
+use crate::{Invariant, Merge, MergeProcess, Message, Note, words};
 
 impl ProtocolView for Merge {
     model::capabilities!(figures);
@@ -38,8 +38,8 @@ impl ProtocolView for Merge {
         ServerDisplay::follower_named("Replica")
     }
 
-    fn client_display(&self, process: &Member) -> ClientDisplay {
-        let Member::Client(client) = process else { unreachable!("asked of clients alone") };
+    fn client_display(&self, process: &MergeProcess) -> ClientDisplay {
+        let MergeProcess::Client(client) = process else { unreachable!("asked of clients alone") };
         (&**client).into()
     }
 
@@ -103,8 +103,8 @@ impl FiguresAndScenes<Self> for Merge {
 /// Returns a replica's state, whether it is up or down.
 fn values(state: ServerState<'_, Merge>) -> &Values {
     match state {
-        ServerState::Up(Member::Replica(replica)) => &replica.disk.state,
-        ServerState::Up(Member::Client(_)) => unreachable!("only replicas hold anything"),
+        ServerState::Up(MergeProcess::Replica(replica)) => &replica.disk.state,
+        ServerState::Up(MergeProcess::Client(_)) => unreachable!("only replicas hold anything"),
         ServerState::Down(disk) => &disk.state,
     }
 }

@@ -9,12 +9,12 @@ impl BitSet {
     }
 
     pub(super) fn add(&mut self, number: u32) {
-        *self.word(number as usize / 32) |= 1 << (number % 32);
+        *self.word_or_insert(number as usize / 32) |= 1 << (number % 32);
     }
 
     pub(super) fn add_all(&mut self, other: &Self) {
         for (nth, word) in other.0.iter().enumerate() {
-            *self.word(nth) |= word;
+            *self.word_or_insert(nth) |= word;
         }
     }
 
@@ -27,7 +27,7 @@ impl BitSet {
         size_of_val(&self.0[..])
     }
 
-    fn word(&mut self, nth: usize) -> &mut u32 {
+    fn word_or_insert(&mut self, nth: usize) -> &mut u32 {
         while self.0.len() <= nth {
             self.0.push(0);
         }

@@ -68,13 +68,13 @@ impl System for Programs {
     }
 
     /// Builds a packer, and a shop whose versions together use every kind of step.
-    fn random_config(dice: &mut SeededRng, nodes: u8) -> ProgramsConfig {
+    fn random_config(rng: &mut SeededRng, nodes: u8) -> ProgramsConfig {
         let lines = |text: &str| text.split("; ").map(str::to_owned).collect::<Vec<_>>();
         let version =
             |(name, text): &(&str, &str)| ProgramVersion { name: (*name).to_owned(), source_lines: lines(text) };
         let queue_node = (nodes > 3).then_some(ProcessId(3));
         let forward = if queue_node.is_some() { "send to Packer with gift" } else { "call Packer" };
-        let cache_node = (nodes > 4 && dice.in_range(0, 1) == 0).then_some(ProcessId(4));
+        let cache_node = (nodes > 4 && rng.in_range(0, 1) == 0).then_some(ProcessId(4));
         let cached = if cache_node.is_some() { "c = 0 in the cache" } else { "c = 0" };
         let shop = [
             ("hold", "begin; read s for update; stop if s > 2; insert into s; commit; read c; write c = c + 1"),
@@ -85,11 +85,11 @@ impl System for Programs {
             ("tidy", "wait for its turn; rename name to x; wait 30 ms; drop column x; add column name"),
         ];
         let packer = [("old", "expect; hand out parcel"), ("new", "expect gift; confirm; hand out bow if gift")];
-        let service = |name: &str, instance_nodes, versions: &[(&str, &str)], dice: &mut SeededRng| ServiceConfig {
+        let service = |name: &str, instance_nodes, versions: &[(&str, &str)], rng: &mut SeededRng| ServiceConfig {
             name: name.to_owned(),
             instance_nodes,
             program_versions: versions.iter().map(version).collect(),
-            initial_version_number: dice.in_range_as_type(1, versions.len() as u64),
+            initial_version_number: rng.in_range_as_type(1, versions.len() as u64),
             ..ServiceConfig::default()
         };
         let shops = [0].into_iter().chain(4..nodes).map(ProcessId).filter(|id| Some(*id) != cache_node).collect();
@@ -101,7 +101,7 @@ impl System for Programs {
             initial_order_columns: lines("name"),
             program_parameters: vec![ProgramParameter { name: "price".to_owned(), value: 3 }],
             metric_formulas: lines("Money: a + b + price * parcel = 40; Left: b >= 0; Late: Packer.waiting"),
-            services: vec![service("Shop", shops, &shop, dice), service("Packer", vec![ProcessId(1)], &packer, dice)],
+            services: vec![service("Shop", shops, &shop, rng), service("Packer", vec![ProcessId(1)], &packer, rng)],
             ..ProgramsConfig::default()
         }
     }

@@ -5,9 +5,9 @@ use model::collections::vector::VersionVector;
 use model::op::Op;
 use sim::{OpId, ProcessId};
 
-use super::{Member, Message, Note, Timer};
+use super::{Message, Note, QuorumProcess, Timer};
 
-impl ClientProtocol for Member {
+impl ClientProtocol for QuorumProcess {
     const NEXT_OP_TIMER: Timer = Timer::ClientNextOp;
     const RETRY_TIMER: Timer = Timer::ClientRetry;
     const GIVE_UP_TIMER: Timer = Timer::ClientGiveUp;

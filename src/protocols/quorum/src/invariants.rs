@@ -9,7 +9,7 @@ use std::sync::Arc;
 use litemap::LiteMap;
 use sim::{Monitor, OpId, ProcessId, Time};
 
-use super::Member;
+use super::QuorumProcess;
 use super::config::{BrokenQuorumRules, QuorumConfig};
 use super::disk::{Hints, Store};
 use super::ring::Ring;
@@ -94,17 +94,23 @@ impl InvariantChecker {
     }
 }
 
-impl Monitor<Member> for InvariantChecker {
+impl Monitor<QuorumProcess> for InvariantChecker {
     type Violation = Violation;
 
-    fn observe(&mut self, _at: Time, who: ProcessId, processes: &[Option<Member>], violations: &mut Vec<Violation>) {
+    fn observe(
+        &mut self,
+        _at: Time,
+        who: ProcessId,
+        processes: &[Option<QuorumProcess>],
+        violations: &mut Vec<Violation>,
+    ) {
         let mut found = Vec::new();
         match &processes[who.index()] {
-            Some(Member::Server(server)) => {
+            Some(QuorumProcess::Server(server)) => {
                 self.check_store(server, &mut found);
                 self.check_milestones(server, &mut found);
             }
-            Some(Member::Client(_)) => {}
+            Some(QuorumProcess::Client(_)) => {}
             None => self.record_crash(who),
         }
         violations.extend(found.into_iter().filter(|violation| violation.mark_reported(&mut self.reported)));

@@ -43,7 +43,7 @@ use self::version::Versions;
 pub use config::{BrokenQuorumRules, QuorumConfig, Versioning};
 
 /// The simulator context for one step of a process.
-pub(crate) type Ctx<'a> = Context<'a, Member>;
+pub(crate) type Ctx<'a> = Context<'a, QuorumProcess>;
 
 /// A cluster and its clients. Servers have the lowest ids.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -55,9 +55,8 @@ pub struct Quorum {
     pub config: Arc<QuorumConfig>,
 }
 
-/// A process of the cluster.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub enum Member {
+pub enum QuorumProcess {
     /// A replica and coordinator.
     Server(Box<Server>),
     Client(Box<Client>),
@@ -90,7 +89,7 @@ impl Quorum {
 }
 
 impl Protocol for Quorum {
-    type Process = Member;
+    type Process = QuorumProcess;
     type Monitor = InvariantChecker;
 
     const TIMERS: &[(&str, Timer)] = &Timer::NAMED;
@@ -99,12 +98,14 @@ impl Protocol for Quorum {
         self.server_count + u8::try_from(self.clients.len()).expect("a scenario has few clients")
     }
 
-    fn boot(&self, id: ProcessId, disk: &DiskState) -> Member {
+    fn boot(&self, id: ProcessId, disk: &DiskState) -> QuorumProcess {
         match id.0.checked_sub(self.server_count) {
-            None => Member::Server(Box::new(Server::new(id, self.ring(), Arc::clone(&self.config), disk.clone()))),
+            None => {
+                QuorumProcess::Server(Box::new(Server::new(id, self.ring(), Arc::clone(&self.config), disk.clone())))
+            }
             Some(nth) => {
                 let nth = usize::from(nth);
-                Member::Client(Box::new(Client::new(nth, self.server_count, &self.clients[nth])))
+                QuorumProcess::Client(Box::new(Client::new(nth, self.server_count, &self.clients[nth])))
             }
         }
     }
@@ -119,8 +120,8 @@ impl Protocol for Quorum {
     }
 
     /// The only role is `server`: the running servers, in id order.
-    fn find(&self, role: &str, nth: u8, processes: &[Option<Member>]) -> Option<ProcessId> {
-        let servers = processes.iter().flatten().filter_map(Member::as_server);
+    fn find(&self, role: &str, nth: u8, processes: &[Option<QuorumProcess>]) -> Option<ProcessId> {
+        let servers = processes.iter().flatten().filter_map(QuorumProcess::as_server);
         if role == "server" { servers.map(Server::id).nth(usize::from(nth)) } else { None }
     }
 
@@ -142,7 +143,10 @@ impl Protocol for Quorum {
     }
 }
 
-model::impl_process!(Member { Server => as_server, Client }: Msg = Message, Timer = Timer, Disk = DiskState, Note = Note);
+model::impl_process!(
+    QuorumProcess { Server => as_server, Client }:
+    Msg = Message, Timer = Timer, Disk = DiskState, Note = Note
+);
 
 model::chunks!(Quorum);
 

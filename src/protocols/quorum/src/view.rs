@@ -15,7 +15,7 @@ use model::view::{EventKind, LogView, MessageShape, Role};
 use model::words::describe_outcome;
 use sim::{ProcessId, Protocol as _};
 
-use super::{DiskState, Member, Message, Note, Quorum, Timer};
+use super::{DiskState, Message, Note, Quorum, QuorumProcess, Timer};
 
 impl ProtocolView for Quorum {
     model::capabilities!(quorums, values);
@@ -28,11 +28,11 @@ impl ProtocolView for Quorum {
         let disk = disk(state);
         let mut groups = vec![state::store_group(self, id, disk), state::hints(self, disk)];
         let role_name = match state {
-            ServerState::Up(Member::Server(server)) => {
+            ServerState::Up(QuorumProcess::Server(server)) => {
                 groups.push(state::pending(self, server));
                 "Server"
             }
-            ServerState::Up(Member::Client(_)) | ServerState::Down(_) => "Crashed",
+            ServerState::Up(QuorumProcess::Client(_)) | ServerState::Down(_) => "Crashed",
         };
         ServerDisplay {
             role: Role::Follower,
@@ -47,8 +47,8 @@ impl ProtocolView for Quorum {
         }
     }
 
-    fn client_display(&self, process: &Member) -> ClientDisplay {
-        let Member::Client(client) = process else { unreachable!("asked of clients alone") };
+    fn client_display(&self, process: &QuorumProcess) -> ClientDisplay {
+        let QuorumProcess::Client(client) = process else { unreachable!("asked of clients alone") };
         (&**client).into()
     }
 
@@ -124,8 +124,8 @@ impl Quorum {
 /// Returns a server's persistent state, including unsynced writes.
 fn disk(state: ServerState<'_, Quorum>) -> &DiskState {
     match state {
-        ServerState::Up(Member::Server(server)) => &server.persistent,
-        ServerState::Up(Member::Client(_)) => unreachable!("clients have no disk"),
+        ServerState::Up(QuorumProcess::Server(server)) => &server.persistent,
+        ServerState::Up(QuorumProcess::Client(_)) => unreachable!("clients have no disk"),
         ServerState::Down(disk) => disk,
     }
 }

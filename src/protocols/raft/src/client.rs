@@ -4,10 +4,10 @@ use model::client::{ClientContext, ClientProtocol, PendingOp, ServerReply};
 use model::op::Op;
 use sim::{OpId, ProcessId};
 
-use crate::{Member, Message, Note, Timer};
+use crate::{Message, Note, RaftProcess, Timer};
 
 /// Redirects name the leader but carry no term.
-impl ClientProtocol for Member {
+impl ClientProtocol for RaftProcess {
     const NEXT_OP_TIMER: Timer = Timer::NextClientOp;
     const RETRY_TIMER: Timer = Timer::ClientRetry;
     const GIVE_UP_TIMER: Timer = Timer::ClientOpTimeout;

@@ -37,8 +37,8 @@ pub use message::{AppendResult, Message};
 pub use note::Note;
 pub use server::{Role, Server};
 
-/// The context of a member's step.
-pub type Ctx<'a> = Context<'a, Member>;
+/// The context of a process's step.
+pub type Ctx<'a> = Context<'a, RaftProcess>;
 
 /// A Raft cluster with its clients: servers have the first ids, clients those after them.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -49,9 +49,8 @@ pub struct Raft {
     pub config: Arc<RaftConfig>,
 }
 
-/// A process of the cluster.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub enum Member {
+pub enum RaftProcess {
     Server(Box<Server>),
     /// A client of the key-value store.
     Client(Box<Client>),
@@ -79,7 +78,7 @@ model::named_enum! {
 }
 
 impl Protocol for Raft {
-    type Process = Member;
+    type Process = RaftProcess;
     type Monitor = InvariantChecker;
 
     const TIMERS: &[(&str, Timer)] = &Timer::NAMED;
@@ -97,12 +96,12 @@ impl Protocol for Raft {
         PersistentState { term: given.term, voted_for: given.voted_for, log, ..PersistentState::default() }
     }
 
-    fn boot(&self, id: ProcessId, disk: &PersistentState) -> Member {
+    fn boot(&self, id: ProcessId, disk: &PersistentState) -> RaftProcess {
         if id.0 < self.server_count {
-            Member::Server(Box::new(Server::new(id, self.server_count, Arc::clone(&self.config), disk.clone())))
+            RaftProcess::Server(Box::new(Server::new(id, self.server_count, Arc::clone(&self.config), disk.clone())))
         } else {
             let nth = usize::from(id.0 - self.server_count);
-            Member::Client(Box::new(Client::new(nth, self.server_count, &self.clients[nth])))
+            RaftProcess::Client(Box::new(Client::new(nth, self.server_count, &self.clients[nth])))
         }
     }
 
@@ -117,8 +116,8 @@ impl Protocol for Raft {
 
     /// `leader` is the running leader of the highest term, whatever older leaders believe; `follower` and `candidate`
     /// count in id order.
-    fn find(&self, role: &str, nth: u8, processes: &[Option<Member>]) -> Option<ProcessId> {
-        let servers = processes.iter().flatten().filter_map(Member::server);
+    fn find(&self, role: &str, nth: u8, processes: &[Option<RaftProcess>]) -> Option<ProcessId> {
+        let servers = processes.iter().flatten().filter_map(RaftProcess::server);
         let nth = usize::from(nth);
         match role {
             "leader" => {
@@ -167,9 +166,12 @@ impl Protocol for Raft {
     }
 }
 
-model::impl_process!(Member { Server => server, Client => client }: Msg = Message, Timer = Timer, Disk = PersistentState, Note = Note);
+model::impl_process!(
+    RaftProcess { Server => server, Client => client }:
+    Msg = Message, Timer = Timer, Disk = PersistentState, Note = Note
+);
 
-impl Member {
+impl RaftProcess {
     /// See [`Server::propose`].
     pub fn propose(&mut self, command: Command, ctx: &mut Ctx<'_>) {
         if let Self::Server(server) = self {

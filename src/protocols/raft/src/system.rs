@@ -94,9 +94,9 @@ impl System for Raft {
         }
     }
 
-    fn random_config(dice: &mut SeededRng, nodes: u8) -> RaftConfig {
-        let servers = dice.maybe(|dice| dice.random_nodes(nodes)).unwrap_or_default();
-        let disk = |server| InitialDisk { server, term: dice.in_range(1, 9), ..InitialDisk::default() };
+    fn random_config(rng: &mut SeededRng, nodes: u8) -> RaftConfig {
+        let servers = rng.maybe(|rng| rng.random_nodes(nodes)).unwrap_or_default();
+        let disk = |server| InitialDisk { server, term: rng.in_range(1, 9), ..InitialDisk::default() };
         RaftConfig { initial_disks: servers.into_iter().map(disk).collect(), ..RaftConfig::default() }
     }
 }

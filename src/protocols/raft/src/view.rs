@@ -20,7 +20,7 @@ use sim::{ProcessId, Protocol as _};
 use crate::membership::{Membership, QuorumSizeRule};
 use crate::note::{AdminRefusalReason, VoteRefusalReason};
 use crate::server::{ReplicationState, first_configuration};
-use crate::{AppendResult, Member, Message, Note, Raft, Timer};
+use crate::{AppendResult, Message, Note, Raft, RaftProcess, Timer};
 
 impl ProtocolView for Raft {
     model::capabilities!(log, quorums);
@@ -34,7 +34,7 @@ impl ProtocolView for Raft {
         let (disk, commit_index) = state::disk(state);
         let log = state::log_view(&disk.log, commit_index, state::cell_content);
         match state {
-            ServerState::Up(Member::Server(server)) => ServerDisplay {
+            ServerState::Up(RaftProcess::Server(server)) => ServerDisplay {
                 inspector_groups: state::groups(server, self.server_count),
                 kv_entries: state::store(server, self.config.broken_rules.apply_duplicate_ops),
                 peer_progress: state::peers(server),
@@ -47,8 +47,8 @@ impl ProtocolView for Raft {
 
     fn brief_server_display(&self, id: ProcessId, state: ServerState<'_, Self>) -> ServerDisplay {
         let (role, role_name) = match state {
-            ServerState::Up(Member::Server(server)) => state::role(server),
-            ServerState::Up(Member::Client(_)) => unreachable!("process {} is a server", id.0),
+            ServerState::Up(RaftProcess::Server(server)) => state::role(server),
+            ServerState::Up(RaftProcess::Client(_)) => unreachable!("process {} is a server", id.0),
             ServerState::Down(_) => (Role::Follower, "Crashed"),
         };
         let (disk, commit_index) = state::disk(state);
@@ -65,8 +65,8 @@ impl ProtocolView for Raft {
         }
     }
 
-    fn client_display(&self, process: &Member) -> ClientDisplay {
-        let Member::Client(client) = process else { unreachable!("asked of clients alone") };
+    fn client_display(&self, process: &RaftProcess) -> ClientDisplay {
+        let RaftProcess::Client(client) = process else { unreachable!("asked of clients alone") };
         (&**client).into()
     }
 
@@ -186,7 +186,7 @@ impl ReplicatedLog<Self> for Raft {
 
     fn opposes(&self, voter: ServerState<'_, Self>, candidate: ServerState<'_, Self>) -> bool {
         match (voter, candidate) {
-            (ServerState::Up(Member::Server(voter)), ServerState::Up(Member::Server(candidate))) => {
+            (ServerState::Up(RaftProcess::Server(voter)), ServerState::Up(RaftProcess::Server(candidate))) => {
                 voter.opposes(candidate)
             }
             _ => false,
@@ -194,12 +194,12 @@ impl ReplicatedLog<Self> for Raft {
     }
 
     fn read_lease(&self, leader: ServerState<'_, Self>, clock: sim::Time) -> Option<ReadLease> {
-        let ServerState::Up(Member::Server(leader)) = leader else { return None };
+        let ServerState::Up(RaftProcess::Server(leader)) = leader else { return None };
         leader.lease_expiry().map(|end| ReadLease { remaining: end.since(clock.min(end)), duration: leader.lease() })
     }
 
     fn is_confirming_read(&self, leader: ServerState<'_, Self>) -> bool {
-        let ServerState::Up(Member::Server(leader)) = leader else { return false };
+        let ServerState::Up(RaftProcess::Server(leader)) = leader else { return false };
         leader.leadership().is_some_and(|leadership| !leadership.pending_reads.is_empty())
     }
 
@@ -212,7 +212,7 @@ impl ReplicatedLog<Self> for Raft {
     }
 
     fn probed_index(&self, leader: ServerState<'_, Self>, follower: ProcessId) -> Option<u64> {
-        let ServerState::Up(Member::Server(leader)) = leader else { return None };
+        let ServerState::Up(RaftProcess::Server(leader)) = leader else { return None };
         let progress = leader.leadership()?.follower_progress.get(&follower)?;
         matches!(progress.replication_state, ReplicationState::Probing).then_some(progress.next_index)
     }

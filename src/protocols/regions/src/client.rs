@@ -5,7 +5,7 @@ use model::op::{Op, OpKind, Outcome};
 use sim::{OpId, ProcessId};
 
 use crate::key::{LIKES, PROFILE, STOCK};
-use crate::{Member, Message, Note, Timer};
+use crate::{Message, Note, RegionsProcess, Timer};
 
 /// Generates a client's `nth` operation: a purchase, a like, an edit, or a read of the previous operation's key.
 /// Written values begin with `own`, so no two clients write the same value.
@@ -29,7 +29,7 @@ fn key_of(kind: OpKind) -> &'static str {
     }
 }
 
-impl ClientProtocol for Member {
+impl ClientProtocol for RegionsProcess {
     const NEXT_OP_TIMER: Timer = Timer::ClientNextOp;
     const RETRY_TIMER: Timer = Timer::ClientRetry;
     const GIVE_UP_TIMER: Timer = Timer::ClientGiveUp;

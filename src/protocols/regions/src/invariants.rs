@@ -18,7 +18,7 @@ use crate::entry::{Entry, EntryId, Vector, covers};
 use crate::key::{LIKES, PROFILE, STOCK};
 use crate::server::{ReplyKind, Server};
 use crate::store::Store;
-use crate::{Member, Regions};
+use crate::{Regions, RegionsProcess};
 
 /// The invariant checker. Reports only the first violation of each invariant.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -139,14 +139,20 @@ impl InvariantChecker {
     }
 }
 
-impl Monitor<Member> for InvariantChecker {
+impl Monitor<RegionsProcess> for InvariantChecker {
     type Violation = Violation;
 
-    fn observe(&mut self, _at: Time, who: ProcessId, processes: &[Option<Member>], violations: &mut Vec<Violation>) {
+    fn observe(
+        &mut self,
+        _at: Time,
+        who: ProcessId,
+        processes: &[Option<RegionsProcess>],
+        violations: &mut Vec<Violation>,
+    ) {
         let mut found = Vec::new();
         match processes.get(who.index()).and_then(Option::as_ref) {
-            Some(Member::Server(server)) => self.check_node(server, &mut found),
-            Some(Member::Client(client)) => self.check_client(who, client, &mut found),
+            Some(RegionsProcess::Server(server)) => self.check_node(server, &mut found),
+            Some(RegionsProcess::Client(client)) => self.check_client(who, client, &mut found),
             None => {}
         }
         violations.extend(found.into_iter().filter(|violation| violation.mark_reported(&mut self.reported)));

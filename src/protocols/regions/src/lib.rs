@@ -40,7 +40,7 @@ use self::server::Server;
 pub use config::{BrokenRegionsRules, PartitionPolicy, ReadLocation, Region, RegionsConfig, SessionMode};
 
 /// The simulator context for one step of a process.
-pub(crate) type Ctx<'a> = Context<'a, Member>;
+pub(crate) type Ctx<'a> = Context<'a, RegionsProcess>;
 
 /// The nodes of both regions and their clients. Nodes have the lowest ids.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -51,7 +51,7 @@ pub struct Regions {
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub enum Member {
+pub enum RegionsProcess {
     /// A node with a replica of the shop.
     Server(Box<Server>),
     Client(Box<Client>),
@@ -73,7 +73,7 @@ model::named_enum! {
 }
 
 impl Protocol for Regions {
-    type Process = Member;
+    type Process = RegionsProcess;
     type Monitor = InvariantChecker;
 
     const TIMERS: &[(&str, Timer)] = &Timer::NAMED;
@@ -87,14 +87,19 @@ impl Protocol for Regions {
         DiskState { is_intact_or_rebuilt: true, ..DiskState::default() }
     }
 
-    fn boot(&self, id: ProcessId, disk: &DiskState) -> Member {
+    fn boot(&self, id: ProcessId, disk: &DiskState) -> RegionsProcess {
         let Some(nth) = id.0.checked_sub(self.node_count) else {
-            return Member::Server(Box::new(Server::new(id, self.node_count, Arc::clone(&self.config), disk.clone())));
+            return RegionsProcess::Server(Box::new(Server::new(
+                id,
+                self.node_count,
+                Arc::clone(&self.config),
+                disk.clone(),
+            )));
         };
         let nth = usize::from(nth);
         let mut client = Client::new(nth, self.node_count, &self.clients[nth]);
         client.rotates_servers = self.config.session_mode != SessionMode::Sticky;
-        Member::Client(Box::new(client))
+        RegionsProcess::Client(Box::new(client))
     }
 
     fn monitor(&self) -> InvariantChecker {
@@ -107,13 +112,13 @@ impl Protocol for Regions {
     }
 
     /// The roles `home`, `west` and `east` select among the running nodes, in id order.
-    fn find(&self, role: &str, nth: u8, processes: &[Option<Member>]) -> Option<ProcessId> {
+    fn find(&self, role: &str, nth: u8, processes: &[Option<RegionsProcess>]) -> Option<ProcessId> {
         let plays = |server: &&Server| match role {
             "home" => server.is_home(),
             "west" | "east" => server.region().name() == role,
             _ => false,
         };
-        let servers = processes.iter().flatten().filter_map(Member::as_server);
+        let servers = processes.iter().flatten().filter_map(RegionsProcess::as_server);
         servers.filter(plays).nth(usize::from(nth)).map(Server::id)
     }
 
@@ -130,7 +135,10 @@ impl Protocol for Regions {
     }
 }
 
-model::impl_process!(Member { Server => as_server, Client }: Msg = Message, Timer = Timer, Disk = DiskState, Note = Note);
+model::impl_process!(
+    RegionsProcess { Server => as_server, Client }:
+    Msg = Message, Timer = Timer, Disk = DiskState, Note = Note
+);
 
 model::chunks!(Regions);
 

@@ -85,10 +85,10 @@ impl System for Regions {
         }
     }
 
-    fn random_config(dice: &mut SeededRng, nodes: u8) -> RegionsConfig {
-        let last_west = dice.random_node(nodes - 1);
+    fn random_config(rng: &mut SeededRng, nodes: u8) -> RegionsConfig {
+        let last_west = rng.random_node(nodes - 1);
         let (west_nodes, east_nodes) =
-            dice.maybe(|_| (0..nodes).map(ProcessId).partition(|id| *id <= last_west)).unwrap_or_default();
+            rng.maybe(|_| (0..nodes).map(ProcessId).partition(|id| *id <= last_west)).unwrap_or_default();
         // Few enough pieces to sell out.
         RegionsConfig { west_nodes, east_nodes, initial_stock: 8, ..RegionsConfig::default() }
     }

@@ -15,7 +15,7 @@ use sim::{Latency, ProcessId, Protocol as _, Span, World};
 use crate::entry::EntryId;
 use crate::key::{DataType, Key, LIKES, PROFILE, STOCK};
 use crate::store::RegisterWrite;
-use crate::{DiskState, Member, Message, Note, PartitionPolicy, Regions, Timer};
+use crate::{DiskState, Message, Note, PartitionPolicy, Regions, RegionsProcess, Timer};
 
 /// The bit position of the stream number in a packed entry id (see [`ReplicatedLog::slot_at`]).
 const STREAM_SHIFT: u32 = 48;
@@ -30,8 +30,8 @@ impl ProtocolView for Regions {
     fn server_display(&self, id: ProcessId, state: ServerState<'_, Self>) -> ServerDisplay {
         let region = self.config.region_of(id, self.node_count);
         match state {
-            ServerState::Up(Member::Server(server)) => state::server(server, self),
-            ServerState::Up(Member::Client(_)) => unreachable!("process {} is a node", id.0),
+            ServerState::Up(RegionsProcess::Server(server)) => state::server(server, self),
+            ServerState::Up(RegionsProcess::Client(_)) => unreachable!("process {} is a node", id.0),
             ServerState::Down(disk) => ServerDisplay {
                 role: Role::Follower,
                 role_name: "Crashed",
@@ -46,8 +46,8 @@ impl ProtocolView for Regions {
         }
     }
 
-    fn client_display(&self, process: &Member) -> ClientDisplay {
-        let Member::Client(client) = process else { unreachable!("asked of clients alone") };
+    fn client_display(&self, process: &RegionsProcess) -> ClientDisplay {
+        let RegionsProcess::Client(client) = process else { unreachable!("asked of clients alone") };
         (&**client).into()
     }
 
@@ -138,7 +138,7 @@ impl ReplicatedValues<Self> for Regions {
     }
 
     fn stored_versions(&self, state: ServerState<'_, Self>, key: &str) -> Vec<StoredVersion> {
-        let ServerState::Up(Member::Server(server)) = state else { return Vec::new() };
+        let ServerState::Up(RegionsProcess::Server(server)) = state else { return Vec::new() };
         let store = &server.volatile.store;
         let version = |value, writers| StoredVersion { value, writers, ..StoredVersion::default() };
         if DataType::of(key) != DataType::Register {
@@ -157,16 +157,16 @@ impl ReplicatedValues<Self> for Regions {
     }
 
     fn needs_leader(&self, state: ServerState<'_, Self>, key: &str) -> Option<bool> {
-        let ServerState::Up(Member::Server(server)) = state else { return None };
+        let ServerState::Up(RegionsProcess::Server(server)) = state else { return None };
         Some(server.policy_for(key) == PartitionPolicy::Linearizable)
     }
 
     fn has_unapplied_write(&self, state: ServerState<'_, Self>, key: &str) -> bool {
-        matches!(state, ServerState::Up(Member::Server(server)) if server.has_uncommitted_write(key))
+        matches!(state, ServerState::Up(RegionsProcess::Server(server)) if server.has_uncommitted_write(key))
     }
 
     fn reads_need_leader(&self, state: ServerState<'_, Self>) -> bool {
-        matches!(state, ServerState::Up(Member::Server(server)) if server.routes_reads_to_home_node())
+        matches!(state, ServerState::Up(RegionsProcess::Server(server)) if server.routes_reads_to_home_node())
     }
 
     fn latency_between_regions(&self, world: &World<Self>) -> Option<Span> {
@@ -191,7 +191,7 @@ impl LiveSettings<Self> for Regions {
     fn current_value(&self, _asked: ProcessId, key: &str, running: ProcessLookup<'_, '_, Self>) -> Option<String> {
         let home = self.config.home_node(self.node_count);
         let everyone = core::iter::once(home).chain((0..self.node_count).map(ProcessId));
-        let server = || everyone.filter_map(running).find_map(Member::as_server);
+        let server = || everyone.filter_map(running).find_map(RegionsProcess::as_server);
         let value = match Key::parse(key) {
             Key::Data(_) => return None,
             Key::ReadPolicy => state::read_policy(server()?),
@@ -223,8 +223,10 @@ fn unpack_dot(index: u64) -> EntryId {
 /// Returns a node's persistent state, including unsynced writes, and its stable index.
 fn disk(state: ServerState<'_, Regions>) -> (&DiskState, u64) {
     match state {
-        ServerState::Up(Member::Server(server)) => (&server.persistent, server.volatile.replicated_or_committed_index),
-        ServerState::Up(Member::Client(_)) => unreachable!("only nodes have a log"),
+        ServerState::Up(RegionsProcess::Server(server)) => {
+            (&server.persistent, server.volatile.replicated_or_committed_index)
+        }
+        ServerState::Up(RegionsProcess::Client(_)) => unreachable!("only nodes have a log"),
         ServerState::Down(disk) => (disk, 0),
     }
 }

@@ -11,7 +11,7 @@ use sim::{OpId, ProcessId};
 
 use crate::service::{ABORTED, Request};
 use crate::value::missing_items;
-use crate::{Cluster, Ctx, Member, Message, Note, Service, Timer, Value};
+use crate::{Cluster, Ctx, Message, Note, ScriptsProcess, Service, Timer, Value};
 
 #[derive(Clone, Debug)]
 pub struct Client {
@@ -132,7 +132,7 @@ impl Client {
     }
 }
 
-impl RoleHandler<Member> for Client {
+impl RoleHandler<ScriptsProcess> for Client {
     fn start(&mut self, ctx: &mut Ctx<'_>) {
         if let Some(interval) = self.config.op_interval {
             ctx.set_timer(Timer::NextOp, interval);

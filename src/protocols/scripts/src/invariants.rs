@@ -10,7 +10,7 @@ use crate::interpreter::ScriptError;
 use crate::limits::CLIENTS;
 use crate::service::Request;
 use crate::value::missing_items;
-use crate::{Client, Cluster, Member, Value};
+use crate::{Client, Cluster, ScriptsProcess, Value};
 
 /// A broken invariant.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
@@ -165,13 +165,19 @@ fn add_new<T: PartialEq>(all: &mut Vec<T>, item: T) {
     }
 }
 
-impl Monitor<Member> for InvariantMonitor {
+impl Monitor<ScriptsProcess> for InvariantMonitor {
     type Violation = Violation;
 
-    fn observe(&mut self, _at: Time, who: ProcessId, processes: &[Option<Member>], violations: &mut Vec<Violation>) {
+    fn observe(
+        &mut self,
+        _at: Time,
+        who: ProcessId,
+        processes: &[Option<ScriptsProcess>],
+        violations: &mut Vec<Violation>,
+    ) {
         let found = match &processes[who.index()] {
-            Some(Member::Client(client)) => self.observe_client(who, client),
-            Some(Member::Node(node)) => node.error.clone().map(|error| Violation::Error { node: who, error }),
+            Some(ScriptsProcess::Client(client)) => self.observe_client(who, client),
+            Some(ScriptsProcess::Node(node)) => node.error.clone().map(|error| Violation::Error { node: who, error }),
             None => None,
         };
         violations.extend(found.filter(|violation| violation.mark_reported(&mut self.reported)));

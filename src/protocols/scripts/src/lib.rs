@@ -36,7 +36,7 @@ pub use invariants::NO_ERRORS;
 pub use service::Service;
 
 /// A process's interface to the simulator during one step.
-pub(crate) type Ctx<'a> = Context<'a, Member>;
+pub(crate) type Ctx<'a> = Context<'a, ScriptsProcess>;
 
 /// The protocol.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -54,7 +54,7 @@ pub(crate) struct Cluster {
 }
 
 #[derive(Clone, Debug)]
-pub enum Member {
+pub enum ScriptsProcess {
     /// Runs the script.
     Node(Box<Node>),
     /// Sends requests, and repeats them until they are answered.
@@ -94,7 +94,7 @@ pub enum Timer {
 }
 
 impl Protocol for Scripts {
-    type Process = Member;
+    type Process = ScriptsProcess;
     type Monitor = InvariantMonitor;
 
     const TIMERS: &[(&str, Timer)] =
@@ -104,10 +104,12 @@ impl Protocol for Scripts {
         self.cluster.node_count + self.cluster.client_count
     }
 
-    fn boot(&self, id: ProcessId, disk: &DiskState) -> Member {
+    fn boot(&self, id: ProcessId, disk: &DiskState) -> ScriptsProcess {
         match id.0.checked_sub(self.cluster.node_count) {
-            Some(nth) => Member::Client(Box::new(Client::new(nth, &self.clients[usize::from(nth)], &self.cluster))),
-            None => Member::Node(Box::new(Node::new(self.cluster.clone(), disk))),
+            Some(nth) => {
+                ScriptsProcess::Client(Box::new(Client::new(nth, &self.clients[usize::from(nth)], &self.cluster)))
+            }
+            None => ScriptsProcess::Node(Box::new(Node::new(self.cluster.clone(), disk))),
         }
     }
 
@@ -119,7 +121,7 @@ impl Protocol for Scripts {
         model::client::are_linked(&self.clients, self.cluster.node_count, self.cluster.node_count, a, b)
     }
 
-    fn find(&self, _role: &str, _nth: u8, _processes: &[Option<Member>]) -> Option<ProcessId> {
+    fn find(&self, _role: &str, _nth: u8, _processes: &[Option<ScriptsProcess>]) -> Option<ProcessId> {
         None
     }
 
@@ -133,7 +135,8 @@ impl Protocol for Scripts {
 }
 
 model::impl_process!(
-    Member { Node => node, Client => client }: Msg = Message, Timer = Timer, Disk = DiskState, Note = Note
+    ScriptsProcess { Node => node, Client => client }:
+    Msg = Message, Timer = Timer, Disk = DiskState, Note = Note
 );
 
 model::chunks!(Scripts);

@@ -8,7 +8,7 @@ use sim::{Disk, ProcessId, Span};
 
 use crate::flood::FloodDetector;
 use crate::interpreter::{self, Call, Input, Output, ScriptError};
-use crate::{Cluster, Ctx, Member, Message, Note, Timer, Value, limits};
+use crate::{Cluster, Ctx, Message, Note, ScriptsProcess, Timer, Value, limits};
 
 /// The time that a message takes from a node to itself.
 const LOOPBACK_LATENCY: Span = Span(100);
@@ -142,7 +142,7 @@ impl Node {
     }
 }
 
-impl RoleHandler<Member> for Node {
+impl RoleHandler<ScriptsProcess> for Node {
     fn start(&mut self, ctx: &mut Ctx<'_>) {
         self.handle(Input::Start, ctx);
     }

@@ -133,8 +133,8 @@ fn limits_of_a_whole_run_stop_the_node() {
         ("fn on_start() { send(0, 0); }\nfn on_message(from, msg) { send(0, 0); }", "line 2: it sends a flood"),
     ];
     for (source, message) in cases {
-        let said = violation(&scenario(source));
-        assert!(said.as_ref().is_some_and(|said| said.contains(message)), "{source}: {said:?}");
+        let reported = violation(&scenario(source));
+        assert!(reported.as_ref().is_some_and(|reported| reported.contains(message)), "{source}: {reported:?}");
     }
 }
 
@@ -205,41 +205,41 @@ fn a_constant_is_seen_in_every_function_and_cannot_change() {
 }
 
 /// Draws an expression from the grammar, with extreme arguments for the library's functions.
-fn expression(dice: &mut SeededRng, depth: u8) -> String {
+fn expression(rng: &mut SeededRng, depth: u8) -> String {
     const ATOMS: &str = "0 1 -1 7 999 9223372036854775807 (-9223372036854775807-1) () true \"\" \"a1\" \"é\" 'x' [] [1,2] #{} #{id:\"a1\"} \
         a b s this this.disk (0..9) (9..0) (-5..=999999999999) me() nodes()";
     const METHODS: &str = "len push pad insert remove append extract split splice sub_string crop replace truncate chop repeat \
         to_string to_upper keys values mixin fill_with get set sort reverse dedup drain index_of contains chars abs max to_hex call";
     const FUNCTIONS: &str = "send reply set_timer random print range parse_int deeper Fn type_of";
-    let pick = |dice: &mut SeededRng, words: &'static str| {
+    let pick = |rng: &mut SeededRng, words: &'static str| {
         let words: Vec<&str> = words.split_whitespace().collect();
-        words[dice.in_range_as_type::<usize>(0, words.len() as u64 - 1)]
+        words[rng.in_range_as_type::<usize>(0, words.len() as u64 - 1)]
     };
-    let Some(depth) = depth.checked_sub(1) else { return pick(dice, ATOMS).to_owned() };
-    let arguments = |dice: &mut SeededRng| {
-        let count = dice.in_range(0, 3);
-        (0..count).map(|_| expression(dice, depth / 2)).collect::<Vec<_>>().join(", ")
+    let Some(depth) = depth.checked_sub(1) else { return pick(rng, ATOMS).to_owned() };
+    let arguments = |rng: &mut SeededRng| {
+        let count = rng.in_range(0, 3);
+        (0..count).map(|_| expression(rng, depth / 2)).collect::<Vec<_>>().join(", ")
     };
-    match dice.in_range(0, 7) {
-        0 => pick(dice, ATOMS).to_owned(),
+    match rng.in_range(0, 7) {
+        0 => pick(rng, ATOMS).to_owned(),
         1 => format!(
             "({} {} {})",
-            expression(dice, depth),
-            pick(dice, "+ - * / % ** << >> == < ?? in"),
-            expression(dice, depth)
+            expression(rng, depth),
+            pick(rng, "+ - * / % ** << >> == < ?? in"),
+            expression(rng, depth)
         ),
-        2 => format!("{}[{}]", pick(dice, "a b s this.disk"), expression(dice, depth)),
-        3 => format!("{}({})", pick(dice, FUNCTIONS), arguments(dice)),
-        4 => format!("[{}]", arguments(dice)),
-        _ => format!("{}.{}({})", pick(dice, "a b s a s this.disk"), pick(dice, METHODS), arguments(dice)),
+        2 => format!("{}[{}]", pick(rng, "a b s this.disk"), expression(rng, depth)),
+        3 => format!("{}({})", pick(rng, FUNCTIONS), arguments(rng)),
+        4 => format!("[{}]", arguments(rng)),
+        _ => format!("{}.{}({})", pick(rng, "a b s a s this.disk"), pick(rng, METHODS), arguments(rng)),
     }
 }
 
 fn random_source(seed: u64) -> String {
-    let dice = &mut SeededRng::new(seed);
+    let rng = &mut SeededRng::new(seed);
     let statements = (0..6).map(|_| {
-        let value = expression(dice, 2);
-        let statement = match dice.in_range(0, 6) {
+        let value = expression(rng, 2);
+        let statement = match rng.in_range(0, 6) {
             0 => format!("a = {value};"),
             1 => format!("this.disk.x = {value};"),
             2 => format!("s += {value};"),
@@ -253,7 +253,7 @@ fn random_source(seed: u64) -> String {
     let mut source = format!(
         "fn on_start() {{ let a = [1, 2]; let b = #{{}}; let s = \"aé b\";\n{body}}} fn deeper(n) {{ deeper([n, n]) }}"
     );
-    let cut: usize = dice.in_range_as_type(0, source.len() as u64 * 8);
+    let cut: usize = rng.in_range_as_type(0, source.len() as u64 * 8);
     if source.is_char_boundary(cut) && cut < source.len() {
         source.remove(cut);
     }

@@ -16,7 +16,7 @@ use model::words::{Describe as _, Names};
 use sim::{Event, ProcessId, Protocol as _, Timeline};
 
 use crate::words::{describe_request, summarize};
-use crate::{Member, Message, Note, Scripts, Timer, Value};
+use crate::{Message, Note, Scripts, ScriptsProcess, Timer, Value};
 
 impl ProtocolView for Scripts {
     model::capabilities!(figures);
@@ -51,8 +51,8 @@ impl ProtocolView for Scripts {
         ServerDisplay { role_detail: Some(RoleDetail::Generic), ..ServerDisplay::follower_named("Node") }
     }
 
-    fn client_display(&self, process: &Member) -> ClientDisplay {
-        let Member::Client(client) = process else { unreachable!("asked of clients alone") };
+    fn client_display(&self, process: &ScriptsProcess) -> ClientDisplay {
+        let ScriptsProcess::Client(client) = process else { unreachable!("asked of clients alone") };
         let (target_server, acked_ops) = (Some(client.target()), client.answered.0);
         ClientDisplay { target_server, acked_ops, timed_out_ops: 0, failed_ops: 0 }
     }

@@ -9,7 +9,7 @@ use crate::interpreter::Input;
 use crate::invariants::ListMistake;
 use crate::service::Request;
 use crate::value::describe_entries;
-use crate::{Member, Message, Note, Scripts, Timer, Value, Violation};
+use crate::{Message, Note, Scripts, ScriptsProcess, Timer, Value, Violation};
 
 /// The keys under which scripts usually say what kind a message is.
 const KIND_KEYS: [&str; 4] = ["type", "kind", "op", "t"];
@@ -98,7 +98,7 @@ impl Describe for Scripts {
     fn describe_unanswered(names: &Names, world: &World<Self>) -> Option<String> {
         let mut processes = (0..).map(ProcessId).zip(world.processes());
         processes.find_map(|(id, process)| {
-            let (client, who) = (process.as_ref().and_then(Member::client)?, names.of(id));
+            let (client, who) = (process.as_ref().and_then(ScriptsProcess::client)?, names.of(id));
             let request = client.pending.as_ref().or(client.unsatisfied.as_ref())?;
             let task = Self::describe_custom_op(&request.to_op())?;
             let was_just_answered = client.answered.0 + 1 >= client.started;

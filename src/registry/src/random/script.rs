@@ -10,12 +10,12 @@ use crate::Scenario;
 /// The number of actions in a script.
 const ACTIONS: u64 = 20;
 
-pub(super) fn script(scenario: &Scenario, dice: &mut SeededRng, nodes: u8) -> Vec<Scheduled> {
+pub(super) fn script(scenario: &Scenario, rng: &mut SeededRng, nodes: u8) -> Vec<Scheduled> {
     let author = Author { scenario, nodes, links: links(scenario) };
     let step = |_| Scheduled {
-        at: Time(dice.random_micros(scenario.until.0)),
-        by: dice.choose(&[By::Lesson, By::Reader]),
-        action: author.action(dice),
+        at: Time(rng.random_micros(scenario.until.0)),
+        by: rng.choose(&[By::Lesson, By::Reader]),
+        action: author.action(rng),
     };
     let mut script: Vec<Scheduled> = (0..ACTIONS).map(step).collect();
     script.sort_by_key(|step| step.at);
@@ -36,102 +36,102 @@ struct Author<'a> {
 }
 
 impl Author<'_> {
-    fn action(&self, dice: &mut SeededRng) -> Action<Op> {
+    fn action(&self, rng: &mut SeededRng) -> Action<Op> {
         let protocol = &self.scenario.protocol;
         let clients = self.scenario.clients.len() as u64;
-        let (who, (a, b), both) = (self.target(dice), dice.choose(&self.links), dice.random_bool());
-        let (from, to) = (dice.maybe(|_| a.into()), dice.maybe(|_| b.into()));
-        match dice.in_range(0, 26) {
-            0 => Action::Partition { groups: self.groups(dice) },
-            1 => Action::PartitionOneWay { groups: self.groups(dice) },
+        let (who, (a, b), both) = (self.target(rng), rng.choose(&self.links), rng.random_bool());
+        let (from, to) = (rng.maybe(|_| a.into()), rng.maybe(|_| b.into()));
+        match rng.in_range(0, 26) {
+            0 => Action::Partition { groups: self.groups(rng) },
+            1 => Action::PartitionOneWay { groups: self.groups(rng) },
             2 => Action::Isolate(who),
             3 => Action::Cut { from: a.into(), to: b.into(), both },
             4 => Action::Heal { from: a.into(), to: b.into(), both },
             5 => Action::HealAll,
-            6 | 7 => Action::Shape { from, to, both, change: dice.maybe(SeededRng::random_link_change) },
-            8 => Action::DropMessage(self.pick(dice, from, to)),
-            9 => Action::DelayMessage { pick: self.pick(dice, from, to), by: Span(dice.random_micros(1_000_000)) },
-            10 => Action::DuplicateMessage(self.pick(dice, from, to)),
+            6 | 7 => Action::Shape { from, to, both, change: rng.maybe(SeededRng::random_link_change) },
+            8 => Action::DropMessage(self.pick(rng, from, to)),
+            9 => Action::DelayMessage { pick: self.pick(rng, from, to), by: Span(rng.random_micros(1_000_000)) },
+            10 => Action::DuplicateMessage(self.pick(rng, from, to)),
             11 => Action::Crash(who),
-            12 => Action::CrashTorn { who, kept: dice.in_range_as_type(0, 9) },
+            12 => Action::CrashTorn { who, kept: rng.in_range_as_type(0, 9) },
             13 => Action::Restart(who),
             14 => Action::Wipe(who),
-            15 => Action::SetFsync { who, lies: dice.random_bool() },
+            15 => Action::SetFsync { who, lies: rng.random_bool() },
             16 => Action::Pause(who),
             17 => Action::Resume(who),
-            18 => Action::Slow { who, times: dice.in_range_as_type(0, 99) },
-            19 | 20 => Action::SetClock { who, change: clock(dice) },
+            18 => Action::Slow { who, times: rng.in_range_as_type(0, 99) },
+            19 | 20 => Action::SetClock { who, change: clock(rng) },
             21 if !protocol.early_fireable_timers().is_empty() => {
-                Action::Expire { who, timer: dice.choose(protocol.early_fireable_timers()).to_owned() }
+                Action::Expire { who, timer: rng.choose(protocol.early_fireable_timers()).to_owned() }
             }
-            _ if protocol.accepts_admin() && (clients == 0 || dice.random_bool()) => {
-                Action::Request { to: who, op: Op::Admin(self.admin(dice)) }
+            _ if protocol.accepts_admin() && (clients == 0 || rng.random_bool()) => {
+                Action::Request { to: who, op: Op::Admin(self.admin(rng)) }
             }
             _ if clients == 0 => Action::HealAll,
             _ => Action::Request {
-                to: ProcessId(self.nodes + dice.in_range_as_type::<u8>(0, clients - 1)).into(),
-                op: self.op(dice),
+                to: ProcessId(self.nodes + rng.in_range_as_type::<u8>(0, clients - 1)).into(),
+                op: self.op(rng),
             },
         }
     }
 
     /// A server by name, or by its role.
-    fn target(&self, dice: &mut SeededRng) -> Target {
+    fn target(&self, rng: &mut SeededRng) -> Target {
         let roles = self.scenario.protocol.roles();
-        if roles.is_empty() || dice.random_bool() {
-            return dice.random_node(self.nodes).into();
+        if roles.is_empty() || rng.random_bool() {
+            return rng.random_node(self.nodes).into();
         }
-        Target::Role { role: dice.choose(roles).to_owned(), nth: dice.in_range_as_type(0, 2) }
+        Target::Role { role: rng.choose(roles).to_owned(), nth: rng.in_range_as_type(0, 2) }
     }
 
-    fn groups(&self, dice: &mut SeededRng) -> Vec<Vec<Target>> {
-        let cut = dice.random_node(self.nodes - 1).0 + 1;
+    fn groups(&self, rng: &mut SeededRng) -> Vec<Vec<Target>> {
+        let cut = rng.random_node(self.nodes - 1).0 + 1;
         [0..cut, cut..self.nodes].map(|ids| ids.map(|id| ProcessId(id).into()).collect()).into()
     }
 
-    fn pick(&self, dice: &mut SeededRng, from: Option<Target>, to: Option<Target>) -> Pick {
-        if dice.in_range(0, 3) == 0 {
-            return Pick::Id(MsgId(dice.in_range_as_type(0, 1_000)));
+    fn pick(&self, rng: &mut SeededRng, from: Option<Target>, to: Option<Target>) -> Pick {
+        if rng.in_range(0, 3) == 0 {
+            return Pick::Id(MsgId(rng.in_range_as_type(0, 1_000)));
         }
         let kinds = self.scenario.protocol.message_kinds();
-        let kind = if kinds.is_empty() { None } else { dice.maybe(|dice| dice.choose(kinds).to_owned()) };
-        Pick::Fitting { kind, from, to, nth: dice.in_range_as_type(0, 3) }
+        let kind = if kinds.is_empty() { None } else { rng.maybe(|rng| rng.choose(kinds).to_owned()) };
+        Pick::Fitting { kind, from, to, nth: rng.in_range_as_type(0, 3) }
     }
 
-    fn op(&self, dice: &mut SeededRng) -> Op {
+    fn op(&self, rng: &mut SeededRng) -> Op {
         let (keys, live) = (self.scenario.protocol.keys_with_special_meaning(), self.scenario.protocol.live_settings());
-        let keys = if keys.is_empty() || dice.random_bool() { &["x", "y", "a b", "\"\\"] } else { keys };
-        let (key, value) = (dice.choose(keys).to_owned(), (dice.in_range_as_type::<i32>(0, 22) - 2).to_string());
-        match dice.in_range(0, if live.is_empty() { 6 } else { 7 }) {
+        let keys = if keys.is_empty() || rng.random_bool() { &["x", "y", "a b", "\"\\"] } else { keys };
+        let (key, value) = (rng.choose(keys).to_owned(), (rng.in_range_as_type::<i32>(0, 22) - 2).to_string());
+        match rng.in_range(0, if live.is_empty() { 6 } else { 7 }) {
             0 => Op::Put { key, value },
             1 => Op::Get { key },
-            2 => Op::Read { key, mode: dice.choose(&ReadMode::NAMED).1 },
+            2 => Op::Read { key, mode: rng.choose(&ReadMode::NAMED).1 },
             3 => Op::Append { key, value },
-            4 => Op::Cas { key, expected: dice.maybe(|_| "ü #".to_owned()), value },
+            4 => Op::Cas { key, expected: rng.maybe(|_| "ü #".to_owned()), value },
             5 => Op::Delete { key },
-            6 => Op::Take { key, count: dice.in_range_as_type(0, 3) },
+            6 => Op::Take { key, count: rng.in_range_as_type(0, 3) },
             _ => {
                 // The later values would flood the run.
-                let setting = dice.choose(live);
+                let setting = rng.choose(live);
                 let values: Vec<&str> = setting.allowed_values.split(',').take(3).collect();
-                Op::Put { key: setting.key.to_owned(), value: dice.choose(&values).to_owned() }
+                Op::Put { key: setting.key.to_owned(), value: rng.choose(&values).to_owned() }
             }
         }
     }
 
-    fn admin(&self, dice: &mut SeededRng) -> Admin {
-        match dice.in_range(0, 5) {
+    fn admin(&self, rng: &mut SeededRng) -> Admin {
+        match rng.in_range(0, 5) {
             0 => Admin::CompactLog,
-            1 => Admin::Reconfigure(dice.random_nodes(self.nodes)),
-            _ => dice.choose(&[Admin::TransferLeader, Admin::AddLearner, Admin::AddVoter, Admin::Remove])(
-                dice.random_node(self.nodes),
+            1 => Admin::Reconfigure(rng.random_nodes(self.nodes)),
+            _ => rng.choose(&[Admin::TransferLeader, Admin::AddLearner, Admin::AddVoter, Admin::Remove])(
+                rng.random_node(self.nodes),
             ),
         }
     }
 }
 
-fn clock(dice: &mut SeededRng) -> ClockChange {
-    let us = dice.random_micros(5_000_000).cast_signed();
-    let ppm: i32 = dice.in_range_as_type(0, CLOCK_DRIFT_PPM_MAX.into());
-    dice.choose(&[ClockChange::Step(us), ClockChange::Step(-us), ClockChange::Drift(ppm), ClockChange::Drift(-ppm)])
+fn clock(rng: &mut SeededRng) -> ClockChange {
+    let us = rng.random_micros(5_000_000).cast_signed();
+    let ppm: i32 = rng.in_range_as_type(0, CLOCK_DRIFT_PPM_MAX.into());
+    rng.choose(&[ClockChange::Step(us), ClockChange::Step(-us), ClockChange::Drift(ppm), ClockChange::Drift(-ppm)])
 }

@@ -12,7 +12,7 @@ fn run(script: Vec<Scheduled>, until_ms: u64) -> Run {
     testing::run_until(&Scenario { script, ..five(1) }, ms(until_ms))
 }
 
-fn told(run: &mut Run, at_ms: u64) -> String {
+fn headline_at(run: &mut Run, at_ms: u64) -> String {
     run.seek(ms(at_ms));
     run.headline().expect("something has happened").text
 }
@@ -55,8 +55,8 @@ fn what_a_lesson_does_is_told_as_what_happens() {
     let id = leader(&run(Vec::new(), 2_000)).0;
     let name = char::from(b'A' + id.0);
     let mut run = run(vec![action_at(2_000, Action::Crash(Target::Process(id)))], 2_000);
-    assert_eq!(told(&mut run, 2_000), format!("{name} crashes."));
-    assert_eq!(told(&mut run, 2_149), format!("{name} crashes."), "it stands long enough to be read");
+    assert_eq!(headline_at(&mut run, 2_000), format!("{name} crashes."));
+    assert_eq!(headline_at(&mut run, 2_149), format!("{name} crashes."), "it stands long enough to be read");
 }
 
 #[test]
@@ -65,7 +65,7 @@ fn an_election_is_told_with_its_cause_first() {
     let (cut, _) = cut_off(id);
     let mut run = run(vec![action_at(2_000, cut)], 4_000);
     let (new, _) = leaders(&run).into_iter().find(|(leader, _)| *leader != name).expect("the others elect a leader");
-    let all: Vec<String> = (2_000..3_000).map(|at_ms| told(&mut run, at_ms)).collect();
+    let all: Vec<String> = (2_000..3_000).map(|at_ms| headline_at(&mut run, at_ms)).collect();
     let elected = format!("{new} has 3 of 5 votes, so it leads term 2. {name} still thinks it leads.");
     assert!(all.contains(&elected), "{all:#?}");
 }
@@ -91,6 +91,6 @@ fn a_fault_and_a_repair_at_the_same_moment_are_told_apart() {
     let slow = |id, times| Action::Slow { who: ProcessId(id).into(), times };
     let mut run =
         run(vec![action_at(500, slow(1, 2)), action_at(3_000, slow(0, 2)), action_at(3_000, slow(1, 0))], 4_000);
-    let text = told(&mut run, 3_001);
+    let text = headline_at(&mut run, 3_001);
     assert!(text.contains("A becomes slow") && text.contains("B runs at full speed"), "{text}");
 }

@@ -5,7 +5,7 @@ use std::sync::Arc;
 use model::op::{Admin, OpKind, ReadMode};
 use model::scenario::{ClientConfig, MembershipAlgorithm, Scheduled};
 use model::{Op, testing};
-use protocol_raft::{Member, Note, Raft, RaftConfig, Server};
+use protocol_raft::{Note, Raft, RaftConfig, RaftProcess, Server};
 use sim::{Action, By, EventKind, Network, ProcessId, Target, Time, Timeline};
 
 use crate::golden;
@@ -25,7 +25,7 @@ fn client(name: &str, every_ms: u64) -> ClientConfig {
     }
 }
 
-/// Faults for a while, and then everything is mended; `admin` is asked of leaders meanwhile, in turn.
+/// Faults for a while, and then everything is healed; `admin` is asked of leaders meanwhile, in turn.
 fn script(seed: u64, admin: &[Admin]) -> Vec<Scheduled> {
     let mut script = golden::faults(seed, FAULTS_END);
     let by_lesson = |at, action| Scheduled { at, by: By::Lesson, action };
@@ -50,7 +50,7 @@ fn run(seed: u64, config: RaftConfig, admin: &[Admin]) -> Timeline<Raft> {
 }
 
 fn servers(run: &Timeline<Raft>) -> Vec<&Server> {
-    run.world().processes().iter().flatten().filter_map(Member::server).collect()
+    run.world().processes().iter().flatten().filter_map(RaftProcess::server).collect()
 }
 
 /// No read that promises to be up to date missed what was committed before it was asked for.
@@ -72,7 +72,7 @@ fn reads_are_fresh(run: &Timeline<Raft>) -> usize {
     served
 }
 
-/// Once everything is mended there is one leader, and all who are in its configuration hold the same.
+/// Once everything is healed there is one leader, and all who are in its configuration hold the same.
 fn agreed(run: &Timeline<Raft>, seed: u64) {
     let leaders: Vec<&Server> = servers(run).into_iter().filter(|server| server.is_leader()).collect();
     let newest = leaders.iter().max_by_key(|leader| leader.persistent.term).expect("somebody leads");

@@ -104,13 +104,17 @@ fn why_an_election_leads_back_to_the_cut() {
     run.seek(ms(5_000));
     let elected = run.events(ms(2_000), ms(5_000)).into_iter().find(|event| event.text.contains("becomes leader"));
     let chain: Vec<String> = run.cause_chain(elected.unwrap().id).into_iter().map(|step| step.event.text).collect();
-    let told = chain.join("\n");
+    let chain_text = chain.join("\n");
     let order =
         ["becomes leader", "votes for", "becomes candidate", "election timer runs out", "loses", "The lesson cuts"];
     let places: Vec<_> = order.iter().map(|words| chain.iter().position(|text| text.contains(words))).collect();
-    assert!(places.iter().all(Option::is_some) && places.is_sorted(), "{places:?}\n{told}");
-    assert_eq!(chain.iter().filter(|text| text.contains("votes for")).count(), 2, "a third vote is its own\n{told}");
-    assert!(chain.last().unwrap().starts_with("The lesson cuts A and B from C, D and E"), "{told}");
+    assert!(places.iter().all(Option::is_some) && places.is_sorted(), "{places:?}\n{chain_text}");
+    assert_eq!(
+        chain.iter().filter(|text| text.contains("votes for")).count(),
+        2,
+        "a third vote is its own\n{chain_text}"
+    );
+    assert!(chain.last().unwrap().starts_with("The lesson cuts A and B from C, D and E"), "{chain_text}");
 }
 
 #[test]

@@ -29,7 +29,7 @@ fn letter(id: ProcessId) -> String {
     char::from(b'A' + id.0).to_string()
 }
 
-fn told(chain: &[CauseStep]) -> String {
+fn format_chain(chain: &[CauseStep]) -> String {
     let line = |step: &CauseStep| {
         let because = step.link_to_cause.map(model::words::describe_cause_link).unwrap_or_default();
         format!("{} {} ({because})\n", step.event.at, step.event.text)
@@ -44,9 +44,9 @@ fn leads_back(chain: &[CauseStep], order: &[&str]) {
     for words in order {
         last = words;
         let place = chain[from..].iter().position(|step| step.event.text.contains(words));
-        from += place.unwrap_or_else(|| panic!("`{words}` is missing or out of order:\n{}", told(chain)));
+        from += place.unwrap_or_else(|| panic!("`{words}` is missing or out of order:\n{}", format_chain(chain)));
     }
-    assert_eq!(from + 1, chain.len(), "it goes on after `{}`:\n{}", last, told(chain));
+    assert_eq!(from + 1, chain.len(), "it goes on after `{}`:\n{}", last, format_chain(chain));
 }
 
 /// Returns the chain of causes from the election timer that began the first candidacy after a moment.
@@ -92,7 +92,7 @@ fn an_election_after_a_stalled_leader_leads_back_to_the_stall() {
     let run = run_of(1, 4_000, vec![action_at(2_000, Action::Pause(leader()))]);
     let chain = why_an_election(&run, 2_000);
     leads_back(&chain, &["becomes candidate", "election timer runs out", "The lesson pauses"]);
-    assert!(matches!(chain[1].link_to_cause, Some(CauseLink::NothingHeardSince(_))), "{}", told(&chain));
+    assert!(matches!(chain[1].link_to_cause, Some(CauseLink::NothingHeardSince(_))), "{}", format_chain(&chain));
 }
 
 #[test]
@@ -130,7 +130,7 @@ fn an_election_on_a_slow_link_leads_back_to_what_made_it_slow() {
     let chain = why_an_election(&run, 2_000);
     leads_back(&chain, &["becomes candidate", "election timer runs out", "The lesson changes the links from"]);
     assert_eq!(chain[1].link_to_cause, Some(CauseLink::LinkDegraded));
-    assert!(chain[2].event.text.ends_with("latency 400 ms"), "{}", told(&chain));
+    assert!(chain[2].event.text.ends_with("latency 400 ms"), "{}", format_chain(&chain));
 }
 
 #[test]
@@ -193,7 +193,7 @@ fn a_message_that_was_held_up_says_so_and_goes_on_to_why_it_was_sent() {
     });
     let chain = run.cause_chain(late.expect("it arrives").id);
     assert_eq!(chain[0].link_to_cause, Some(CauseLink::MessageDelayed));
-    assert_eq!(chain[1].link_to_cause, Some(CauseLink::MessageSentDueTo), "{}", told(&chain));
+    assert_eq!(chain[1].link_to_cause, Some(CauseLink::MessageSentDueTo), "{}", format_chain(&chain));
 }
 
 #[test]
@@ -210,8 +210,8 @@ fn every_answer_is_typed_to_its_end_and_goes_back_in_time() {
     for event in run.events(Time::ZERO, run.simulated_until()) {
         let chain = run.cause_chain(event.id);
         let (last, before) = chain.split_last().expect("an event is the first step of its own answer");
-        assert!(before.iter().all(|step| step.link_to_cause.is_some()), "{}", told(&chain));
-        assert!(chain.windows(2).all(|pair| pair[1].event.id < pair[0].event.id), "{}", told(&chain));
+        assert!(before.iter().all(|step| step.link_to_cause.is_some()), "{}", format_chain(&chain));
+        assert!(chain.windows(2).all(|pair| pair[1].event.id < pair[0].event.id), "{}", format_chain(&chain));
         ends += usize::from(last.link_to_cause.is_some());
     }
     assert!(ends > 1_000, "answers end with an act or chance: {ends}");

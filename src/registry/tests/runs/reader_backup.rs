@@ -32,9 +32,9 @@ fn run_with(config: PrimaryBackupConfig, script: Vec<sim::Scheduled<Op>>) -> Run
 #[track_caller]
 fn leads_back_to(run: &Run, words: &str, end: &str) {
     let chain = why(run, 2_000, words);
-    let told: Vec<String> =
+    let sentences: Vec<String> =
         chain.iter().map(|step| format!("{} ({:?})", step.event.text, step.link_to_cause)).collect();
-    assert!(chain.last().is_some_and(|last| last.event.text.contains(end)), "{told:#?}");
+    assert!(chain.last().is_some_and(|last| last.event.text.contains(end)), "{sentences:#?}");
 }
 
 fn cut_off_a() -> Action<Op> {

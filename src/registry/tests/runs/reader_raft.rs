@@ -23,7 +23,7 @@ fn ask(time_ms: u64, admin: Admin) -> sim::Scheduled<Op> {
     action_at(time_ms, Action::Request { to: leader(), op: Op::Admin(admin) })
 }
 
-fn told(chain: &[CauseStep]) -> Vec<String> {
+fn chain_sentences(chain: &[CauseStep]) -> Vec<String> {
     chain.iter().map(|step| format!("{} ({:?})", step.event.text, step.link_to_cause)).collect()
 }
 
@@ -45,12 +45,12 @@ fn first_row(run: &mut Run, from_ms: u64, until_ms: u64, key: &str) -> RowValue 
 fn a_pre_candidate_is_seen_and_its_election_leads_back_through_the_promises_to_the_crash() {
     let mut run = run_with(|config| config.pre_vote = true, 4_000, vec![action_at(2_000, Action::Crash(leader()))]);
     let chain = why(&run, 2_000, "becomes leader");
-    let chain_told = told(&chain);
+    let sentences = chain_sentences(&chain);
     let order =
         ["becomes leader", "votes for", "becomes candidate", "would vote for", "asks whether", "timer", "crashes"];
-    let places: Vec<_> = order.iter().map(|words| chain_told.iter().position(|text| text.contains(words))).collect();
-    assert!(places.iter().all(Option::is_some) && places.is_sorted(), "{places:?} {chain_told:#?}");
-    assert!(matches!(chain.last().unwrap().link_to_cause, Some(CauseLink::ExternalAction(_))), "{chain_told:#?}");
+    let places: Vec<_> = order.iter().map(|words| sentences.iter().position(|text| text.contains(words))).collect();
+    assert!(places.iter().all(Option::is_some) && places.is_sorted(), "{places:?} {sentences:#?}");
+    assert!(matches!(chain.last().unwrap().link_to_cause, Some(CauseLink::ExternalAction(_))), "{sentences:#?}");
     first_row(&mut run, 2_000, 4_000, "pre-votes");
     assert!(run.view().nodes.iter().any(|node| node.role_name == "Pre-candidate"));
 }
@@ -78,8 +78,8 @@ fn a_leader_that_loses_its_quorum_leads_back_to_the_cut() {
     let run = run_with(|config| config.check_quorum = true, 4_000, script);
     let chain = why(&run, 2_000, "too few to lead");
     assert_eq!(chain[0].event.kind, EventKind::RoleChange);
-    assert!(matches!(chain[0].link_to_cause, Some(CauseLink::NothingHeardSince(_))), "{:#?}", told(&chain));
-    assert!(chain.last().unwrap().event.text.starts_with("The lesson cuts"), "{:#?}", told(&chain));
+    assert!(matches!(chain[0].link_to_cause, Some(CauseLink::NothingHeardSince(_))), "{:#?}", chain_sentences(&chain));
+    assert!(chain.last().unwrap().event.text.starts_with("The lesson cuts"), "{:#?}", chain_sentences(&chain));
 }
 
 #[test]
@@ -92,7 +92,7 @@ fn a_leader_that_loses_its_quorum_to_crashes_leads_back_to_one() {
     let script = others.map(|id| action_at(2_000, Action::Crash(Target::Process(id)))).collect();
     let run = run_with(|config| config.check_quorum = true, 4_000, script);
     let chain = why(&run, 2_000, "too few to lead");
-    assert!(chain.last().unwrap().event.text.starts_with("The lesson crashes"), "{:#?}", told(&chain));
+    assert!(chain.last().unwrap().event.text.starts_with("The lesson crashes"), "{:#?}", chain_sentences(&chain));
 }
 
 #[test]
@@ -100,9 +100,9 @@ fn a_transfer_is_seen_and_is_why_the_other_leads() {
     let script = vec![ask(2_000, Admin::TransferLeader(ProcessId(0))), ask(2_000, Admin::TransferLeader(ProcessId(1)))];
     let run = run_with(|_| {}, 3_000, script);
     let chain = why(&run, 2_000, "becomes candidate");
-    let chain_told = told(&chain);
-    assert!(chain_told.iter().any(|text| text.contains("receives TimeoutNow")), "{chain_told:#?}");
-    assert!(chain_told.iter().any(|text| text.contains("its log is complete")), "{chain_told:#?}");
+    let sentences = chain_sentences(&chain);
+    assert!(sentences.iter().any(|text| text.contains("receives TimeoutNow")), "{sentences:#?}");
+    assert!(sentences.iter().any(|text| text.contains("its log is complete")), "{sentences:#?}");
     let refused = run.events(ms(2_000), ms(2_000)).into_iter().find(|event| event.text.contains("does not hand"));
     assert_eq!(refused.expect("one at a time").kind, EventKind::ActionRefused);
 }

@@ -59,7 +59,7 @@ fn rows(rows: &[LedgerRow]) -> String {
 }
 
 /// Accepted/refused/unanswered; what each side sees; told | recorded.
-fn said(stakes: &BusinessImpact) -> String {
+fn format_stakes(stakes: &BusinessImpact) -> String {
     let tallies = stakes
         .outcome_counts
         .iter()
@@ -85,7 +85,7 @@ fn check(scenario: &Scenario, key: &str, expected: &[(u64, &str)]) {
     };
     let look = |run: &mut Run, ms: u64| {
         run.seek(Time(ms * 1_000));
-        said(&run.business_impact(&of))
+        format_stakes(&run.business_impact(&of))
     };
     for (ms, expected) in expected.iter().chain(expected.iter().rev()) {
         assert_eq!(look(&mut run, *ms), *expected, "at {ms} ms");
@@ -270,8 +270,8 @@ fn a_dependency_says_how_long_its_cached_answer_is_still_good() {
     let config = AppConfig { dependencies: vec![auth], ..AppConfig::default() };
     let script = vec![(100, ask(3, Op::Get { key: "x".to_owned() })), (1_000, Action::Crash(ProcessId(2).into()))];
     let mut run = scenario(ProtocolConfig::App(config), 3, 1, script).start().unwrap();
-    for (ms, said) in [(50, "not cached yet"), (2_200, "cached, 3 s left"), (5_200, "cache expired")] {
+    for (ms, caption) in [(50, "not cached yet"), (2_200, "cached, 3 s left"), (5_200, "cache expired")] {
         run.seek(Time(ms * 1_000));
-        assert_eq!(run.brief_view().nodes[2].caption, said);
+        assert_eq!(run.brief_view().nodes[2].caption, caption);
     }
 }

@@ -14,7 +14,7 @@ use crate::config::AppConfig;
 use crate::disk::{DiskState, DiskWrite, Row};
 use crate::message::{IdempotencyKey, Message, RequestId};
 use crate::note::Note;
-use crate::{Ctx, Member, NodeRole, Timer};
+use crate::{AppProcess, Ctx, NodeRole, Timer};
 
 #[derive(Clone, Debug)]
 pub struct Database {
@@ -117,7 +117,7 @@ impl Database {
     }
 }
 
-impl RoleHandler<Member> for Database {
+impl RoleHandler<AppProcess> for Database {
     fn start(&mut self, ctx: &mut Ctx<'_>) {
         let start = self.disk.boot_count + 1;
         self.write(DiskWrite::SetBootCount(start), ctx);

@@ -4,13 +4,13 @@ use model::op::Admin;
 use model::process::RoleHandler;
 use sim::ProcessId;
 
-use crate::{Ctx, Member, Message, NodeRole, Note};
+use crate::{AppProcess, Ctx, Message, NodeRole, Note};
 
 /// A dependency. It has no state.
 #[derive(Clone, Debug)]
 pub struct DependencyServer;
 
-impl RoleHandler<Member> for DependencyServer {
+impl RoleHandler<AppProcess> for DependencyServer {
     fn start(&mut self, ctx: &mut Ctx<'_>) {
         ctx.note(Note::Booted { role: NodeRole::Dependency, boot_count: 1 });
     }

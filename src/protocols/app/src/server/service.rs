@@ -15,7 +15,7 @@ use crate::dependency_cache::{DependencyCache, Readiness};
 use crate::disk::{DiskState, DiskWrite};
 use crate::message::{IdempotencyKey, Message, RequestId};
 use crate::note::{Note, RefusalReason};
-use crate::{Ctx, Member, NodeRole, Timer};
+use crate::{AppProcess, Ctx, NodeRole, Timer};
 
 type AttemptCount = u32;
 
@@ -96,7 +96,7 @@ impl Service {
     }
 }
 
-impl RoleHandler<Member> for Service {
+impl RoleHandler<AppProcess> for Service {
     fn start(&mut self, ctx: &mut Ctx<'_>) {
         let start = self.disk.boot_count + 1;
         let write = DiskWrite::SetBootCount(start);
@@ -125,7 +125,7 @@ impl RoleHandler<Member> for Service {
         self.failures_reported_this_step.clear();
         match timer {
             Timer::EarliestTimeout => self.on_deadline(ctx),
-            Timer::PollDependency(node) => self.dependency_cache.refresh(node, ctx),
+            Timer::PollDependency(node) => self.dependency_cache.poll_dependency(node, ctx),
             _ => {}
         }
         self.reset_timer(ctx);

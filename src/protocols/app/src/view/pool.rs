@@ -11,7 +11,7 @@ use sim::{Latency, ProcessId, Protocol as _, Span, Timeline, World};
 
 use super::completions::{Completions, only_reads};
 use crate::server::service::{PendingRequest, WaitingFor};
-use crate::{App, LookupSchedule, Member};
+use crate::{App, AppProcess, LookupSchedule};
 
 const SERVICE: ProcessId = ProcessId(0);
 /// The number of events that are searched for each customer's last request.
@@ -39,7 +39,7 @@ pub(super) fn view(timeline: &Timeline<App>) -> Option<PoolView> {
         },
     };
     let (active, queued) = match world.process(SERVICE) {
-        Some(Member::Service(service)) => {
+        Some(AppProcess::Service(service)) => {
             (service.active_requests.iter().map(pooled).collect(), service.queued_requests.iter().map(pooled).collect())
         }
         _ => (Vec::new(), Vec::new()),
@@ -49,7 +49,7 @@ pub(super) fn view(timeline: &Timeline<App>) -> Option<PoolView> {
         service: SERVICE,
         database,
         stored_orders: match world.process(database) {
-            Some(Member::Database(running)) => running.disk.row_count(),
+            Some(AppProcess::Database(running)) => running.disk.row_count(),
             _ => world.disk(database).row_count(),
         },
         dependencies: app.dependency_ids().map(|id| dependency(app, world, id)).collect(),
@@ -61,7 +61,7 @@ pub(super) fn view(timeline: &Timeline<App>) -> Option<PoolView> {
 }
 
 fn mark(world: &World<App>, request: &PendingRequest) -> Request {
-    let is_awaited = matches!(world.process(request.op_id.client), Some(Member::Browser(browser))
+    let is_awaited = matches!(world.process(request.op_id.client), Some(AppProcess::Browser(browser))
         if browser.pending_op.as_ref().is_some_and(|op| op.id == request.op_id));
     let left = 100 * request.deadline.since(world.clock(SERVICE)).0 / request.deadline.since(request.since).0.max(1);
     let patience = if is_awaited { u8::try_from(left.clamp(1, 100)).unwrap_or(100) } else { 0 };

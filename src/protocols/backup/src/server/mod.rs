@@ -20,7 +20,7 @@ use crate::disk::{DiskState, DiskWrite, EpochRecord};
 use crate::log::Entry;
 use crate::message::Message;
 use crate::note::Note;
-use crate::{Ctx, Member, PrimaryBackupConfig, Timer};
+use crate::{BackupProcess, Ctx, PrimaryBackupConfig, Timer};
 
 pub(crate) use state::{AcknowledgedWrite, BackupProgress, PrimaryState, VolatileState};
 
@@ -45,7 +45,7 @@ impl Server {
     }
 }
 
-impl RoleHandler<Member> for Server {
+impl RoleHandler<BackupProcess> for Server {
     /// Resumes the role recorded on disk.
     fn start(&mut self, ctx: &mut Ctx<'_>) {
         let EpochRecord { number, primary, .. } = self.persistent.epoch;

@@ -13,7 +13,7 @@ fn reply(epoch: u64) -> Message {
 }
 
 fn done(harness: &Harness) -> u32 {
-    let Member::Client(client) = &harness.member else { panic!("it is a client") };
+    let BackupProcess::Client(client) = &harness.member else { panic!("it is a client") };
     client.base_client.acked_ops
 }
 

@@ -21,7 +21,7 @@ fn takes_over(in_sync: &str, config: &PrimaryBackupConfig) -> Vec<Invariant> {
         observe(who, &b, &monitor);
     }
     let epoch = EpochRecord { number: 2, primary: Some(B), in_sync_servers: members(in_sync) };
-    let Member::Monitor(state) = &mut monitor.member else { panic!("it is the monitor") };
+    let BackupProcess::Monitor(state) = &mut monitor.member else { panic!("it is the monitor") };
     state.persistent.epoch = epoch;
     observe(M, &b, &monitor);
     b.receive(M, Message::QueryLogPosition { epoch: 2 });

@@ -185,7 +185,7 @@ fn a_degraded_primary_commits_alone_until_a_backup_catches_up() {
 fn a_primary_alone_waits_for_nobody() {
     let backup = Backup { node_count: 2, clients: Vec::new(), config: Arc::new(PrimaryBackupConfig::default()) };
     let mut member = backup.boot(A, &backup.disk(A));
-    testing::step(&mut member, A, Time(1), Member::start);
+    testing::step(&mut member, A, Time(1), BackupProcess::start);
     assert_eq!(member.as_server().map(|server| server.volatile.commit_index), Some(1));
 }
 

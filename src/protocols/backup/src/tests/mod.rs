@@ -21,13 +21,13 @@ use crate::log::{Entry, LogPosition};
 const M: ProcessId = ProcessId(3);
 const CLIENT: ProcessId = ProcessId(4);
 
-type MemberEffect = sim::EffectOf<Member>;
+type MemberEffect = sim::EffectOf<BackupProcess>;
 
 /// One process in a cluster of three servers, a monitor and a client, with a simulated disk.
 struct Harness {
     id: ProcessId,
     backup: Backup,
-    member: Member,
+    member: BackupProcess,
     disk: DiskState,
     unsynced: Vec<DiskWrite>,
     now: Time,
@@ -40,7 +40,7 @@ impl Harness {
         let disk = backup.disk(id);
         let member = backup.boot(id, &disk);
         let mut harness = Self { id, backup, member, disk, unsynced: Vec::new(), now: Time::ZERO };
-        harness.step(Member::start);
+        harness.step(BackupProcess::start);
         harness
     }
 
@@ -69,14 +69,14 @@ impl Harness {
         self.now += Span::from_millis(ms);
     }
 
-    fn step(&mut self, input: impl FnOnce(&mut Member, &mut Ctx<'_>)) -> Vec<MemberEffect> {
+    fn step(&mut self, input: impl FnOnce(&mut BackupProcess, &mut Ctx<'_>)) -> Vec<MemberEffect> {
         self.now += Span(1);
         let effects = testing::step(&mut self.member, self.id, self.now, input);
-        testing::apply_disk_writes::<Member>(&effects, &mut self.disk, &mut self.unsynced, true);
+        testing::apply_disk_writes::<BackupProcess>(&effects, &mut self.disk, &mut self.unsynced, true);
         let held = match &self.member {
-            Member::Server(server) => Some(&server.persistent),
-            Member::Monitor(monitor) => Some(&monitor.persistent),
-            Member::Client(_) => None,
+            BackupProcess::Server(server) => Some(&server.persistent),
+            BackupProcess::Monitor(monitor) => Some(&monitor.persistent),
+            BackupProcess::Client(_) => None,
         };
         assert!(held.is_none_or(|held| *held == self.disk), "the disk holds what memory holds");
         effects
@@ -93,7 +93,7 @@ impl Harness {
     fn crash_and_restart(&mut self) -> Vec<MemberEffect> {
         self.unsynced.clear();
         self.member = self.backup.boot(self.id, &self.disk);
-        self.step(Member::start)
+        self.step(BackupProcess::start)
     }
 
     fn server(&self) -> &Server {
@@ -101,7 +101,7 @@ impl Harness {
     }
 
     fn monitor(&self) -> &FailoverMonitor {
-        let Member::Monitor(monitor) = &self.member else { panic!("it is the monitor") };
+        let BackupProcess::Monitor(monitor) = &self.member else { panic!("it is the monitor") };
         monitor
     }
 

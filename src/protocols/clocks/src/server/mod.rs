@@ -20,7 +20,7 @@ use crate::note::Note;
 use crate::stamp::{Clock, Stamp};
 use crate::step_record::StepRecord;
 use crate::store::{Version, WriteResolution, read, resolve};
-use crate::{Ctx, Member, Timer, vector_slot};
+use crate::{ClocksProcess, Ctx, Timer, vector_slot};
 use recovery::Recovery;
 
 /// The maximum number of writes resent in one message.
@@ -57,7 +57,7 @@ impl Replica {
     }
 }
 
-impl RoleHandler<Member> for Replica {
+impl RoleHandler<ClocksProcess> for Replica {
     /// Starts recovery if the disk was wiped, and otherwise resumes sending unacknowledged writes.
     fn start(&mut self, ctx: &mut Ctx<'_>) {
         if !self.disk.is_intact_or_rebuilt {

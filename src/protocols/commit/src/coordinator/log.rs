@@ -49,11 +49,11 @@ impl Coordinator {
     /// Feeds Raft one input, performs its effects, and applies the entries that it has committed.
     pub(super) fn step_raft(
         &mut self,
-        input: &mut dyn FnMut(&mut raft::Member, &mut raft::Ctx<'_>),
+        input: &mut dyn FnMut(&mut raft::RaftProcess, &mut raft::Ctx<'_>),
         ctx: &mut Ctx<'_>,
     ) {
         let (is_replicated, led_before) = (self.cluster.is_replicated(), self.raft().is_leader());
-        for effect in ctx.within(|inner| input(&mut self.raft_member, inner)) {
+        for effect in ctx.within(|inner| input(&mut self.raft_process, inner)) {
             match effect {
                 Effect::Write(write) => ctx.write(DiskWrite::Raft(write)),
                 Effect::Fsync => ctx.fsync(),

@@ -12,7 +12,7 @@ use crate::current_state::{current_monitor, ledger};
 use crate::invariants::Transfer;
 use crate::payment::ROWS;
 use crate::words::describe_payment;
-use crate::{Account, Commit, InDoubtPolicy, Invariant, LocalState, Member};
+use crate::{Account, Commit, CommitProcess, InDoubtPolicy, Invariant, LocalState};
 
 pub(super) fn view(system: &Commit, names: &Names, timeline: &Timeline<Commit>) -> CommitView {
     let (cluster, world) = (&system.cluster, timeline.world());
@@ -65,7 +65,7 @@ fn row(system: &Commit, world: &World<Commit>, transfer: &Transfer) -> TransferR
         (account_state(system, world, payment.account_at(side)), outcome)
     };
     let decision_at = |id: ProcessId| {
-        let running = world.process(id).and_then(Member::coordinator).map(|it| &it.raft().persistent);
+        let running = world.process(id).and_then(CommitProcess::coordinator).map(|it| &it.raft().persistent);
         Some((id, Some(first_decision(&running.unwrap_or(&world.disk(id).raft).log, payment.id)?)))
     };
     let (coordinator, decision) =

@@ -5,7 +5,7 @@ use sim::{EventKind, ProcessId, Span, Time, Timeline, World};
 
 use crate::broker::group::{Group, GroupState};
 use crate::progress::{broker_disk, committed_offsets, lost_orders};
-use crate::{Consumer, Consumers, Member, Note, Request, Timer};
+use crate::{Consumer, Consumers, ConsumersProcess, Note, Request, Timer};
 
 /// The time for which a consumer is said to have had a commit rejected.
 const REJECTION_SHOWN: Span = Span::from_millis(1_500);
@@ -51,7 +51,7 @@ pub(super) fn partitions(system: &Consumers, world: &World<Consumers>) -> Vec<Pa
 }
 
 fn group<'a>(system: &Consumers, world: &'a World<Consumers>) -> Option<&'a Group> {
-    world.process(system.layout.broker()).and_then(Member::broker).map(|broker| &broker.group)
+    world.process(system.layout.broker()).and_then(ConsumersProcess::broker).map(|broker| &broker.group)
 }
 
 fn consumer(world: &World<Consumers>, id: ProcessId) -> Option<&Consumer> {

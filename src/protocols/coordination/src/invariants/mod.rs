@@ -14,7 +14,7 @@ use crate::command::LOCK;
 use crate::disk::{LedgerState, OPENING_BALANCE};
 use crate::ledger::PAYOUT;
 use crate::store::Store;
-use crate::{Cashier, CoordinationConfig, Member, ProcessIdLayout, Server, Session};
+use crate::{Cashier, CoordinationConfig, CoordinationProcess, ProcessIdLayout, Server, Session};
 
 pub(crate) use shop_stats::ShopStats;
 
@@ -113,10 +113,16 @@ impl InvariantMonitor {
 /// Reports a violation, given the fields of [`Violation`] in order.
 type Report<'a> = &'a mut dyn FnMut(Invariant, ProcessId, i64, i64);
 
-impl Monitor<Member> for InvariantMonitor {
+impl Monitor<CoordinationProcess> for InvariantMonitor {
     type Violation = Violation;
 
-    fn observe(&mut self, at: Time, who: ProcessId, processes: &[Option<Member>], violations: &mut Vec<Violation>) {
+    fn observe(
+        &mut self,
+        at: Time,
+        who: ProcessId,
+        processes: &[Option<CoordinationProcess>],
+        violations: &mut Vec<Violation>,
+    ) {
         self.shop_stats.observe(at, who, processes);
         let Some(member) = &processes[who.index()] else {
             self.observed[who.index()] = Observed::default();
@@ -129,10 +135,10 @@ impl Monitor<Member> for InvariantMonitor {
             }
         };
         match member {
-            Member::Server(server) => self.check_server(at, who, server, report),
-            Member::Cashier(cashier) => self.check_cashier(who, cashier, report),
-            Member::Ledger(book) => self.check_book(who, &book.state, report),
-            Member::Shop(_) | Member::Client(_) => {}
+            CoordinationProcess::Server(server) => self.check_server(at, who, server, report),
+            CoordinationProcess::Cashier(cashier) => self.check_cashier(who, cashier, report),
+            CoordinationProcess::Ledger(book) => self.check_book(who, &book.state, report),
+            CoordinationProcess::Shop(_) | CoordinationProcess::Client(_) => {}
         }
         if let Some(session) = member.session() {
             self.check_session(who, session, report);
@@ -140,7 +146,7 @@ impl Monitor<Member> for InvariantMonitor {
         self.reported = reported;
     }
 
-    fn pauses(&mut self, at: Time, who: ProcessId, paused: bool, processes: &[Option<Member>]) {
+    fn pauses(&mut self, at: Time, who: ProcessId, paused: bool, processes: &[Option<CoordinationProcess>]) {
         self.shop_stats.pauses(at, who, paused, processes);
     }
 

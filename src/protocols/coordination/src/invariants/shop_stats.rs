@@ -4,7 +4,7 @@ use sim::{ProcessId, Span, Time};
 
 use crate::command::{PRICE, price_for_shop};
 use crate::store::Store;
-use crate::{CoordinationConfig, Member, ProcessIdLayout};
+use crate::{CoordinationConfig, CoordinationProcess, ProcessIdLayout};
 
 #[derive(Clone, Debug)]
 pub struct ShopStats {
@@ -63,8 +63,8 @@ impl ShopStats {
         }
     }
 
-    pub(super) fn observe(&mut self, at: Time, who: ProcessId, processes: &[Option<Member>]) {
-        if let Some(Member::Shop(shop)) = &processes[who.index()] {
+    pub(super) fn observe(&mut self, at: Time, who: ProcessId, processes: &[Option<CoordinationProcess>]) {
+        if let Some(CoordinationProcess::Shop(shop)) = &processes[who.index()] {
             match self.counted[who.index()].replace(shop.zero_price_sales) {
                 Some(counted) => self.zero_price_sales += shop.zero_price_sales - counted,
                 None => self.prices_at_start.push((at, who, shop.price)),
@@ -76,13 +76,12 @@ impl ShopStats {
         self.pauses(at, who, is_paused, processes);
     }
 
-    pub(super) fn pauses(&mut self, at: Time, who: ProcessId, paused: bool, processes: &[Option<Member>]) {
+    pub(super) fn pauses(&mut self, at: Time, who: ProcessId, paused: bool, processes: &[Option<CoordinationProcess>]) {
         if let Some(server) = self.paused.get_mut(who.index()) {
             *server = paused;
         }
         if self.tracks_delays {
-            let releases =
-                |member: &Member| matches!(member, Member::Shop(shop) if !shop.prices_awaiting_deploy.is_empty());
+            let releases = |member: &CoordinationProcess| matches!(member, CoordinationProcess::Shop(shop) if !shop.prices_awaiting_deploy.is_empty());
             let running = processes.iter().zip(&self.paused).filter(|(_, paused)| !**paused);
             let leads =
                 running.filter_map(|(member, _)| member.as_ref()?.server()).any(|server| server.raft().is_leader());

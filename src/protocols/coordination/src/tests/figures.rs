@@ -13,7 +13,7 @@ use sim::{Action, EventKind, ProcessId, Span, Time};
 use crate::command::set_price;
 use crate::disk::OPENING_BALANCE;
 use crate::ledger::PAYOUT;
-use crate::{Coordination, CoordinationConfig, Member, Note};
+use crate::{Coordination, CoordinationConfig, CoordinationProcess, Note};
 
 type Run = Simulation<Coordination>;
 
@@ -78,7 +78,7 @@ fn prices_and_giveaways_are_shown_as_the_shops_have_them() {
         let (world, events) = (run.timeline().world(), run.timeline().trace().until(run.cursor_time()));
         let (latest, mut up_to_date) = (scene.values.last().unwrap().1, 0);
         for watcher in &scene.watchers {
-            if let Some(Member::Shop(shop)) = world.process(watcher.id) {
+            if let Some(CoordinationProcess::Shop(shop)) = world.process(watcher.id) {
                 assert_eq!(watcher.values.last().unwrap().1, shop.price, "{place}");
                 up_to_date += i64::from(shop.price == latest);
             }

@@ -40,7 +40,7 @@ fn respond(
     process: &mut Harness<Coordination>,
     result: Option<CallResult>,
     expired_session_id: Option<u64>,
-) -> StepEffects<Member> {
+) -> StepEffects<CoordinationProcess> {
     let (request_number, call) = pending_call(process);
     let (call_result, watch_events) = (call.map(|(number, _)| number).zip(result), Vec::new());
     let response = ServerResponse { request_number, applied_index: 1, watch_events, call_result, expired_session_id };

@@ -9,7 +9,7 @@ use sim::{Event, EventKind, ProcessId, Span, Time, Timeline, World};
 use crate::cashier::CashierProgramStep as Step;
 use crate::disk::OPENING_BALANCE;
 use crate::ledger::PAYOUT;
-use crate::{Coordination, Member, Message, Note};
+use crate::{Coordination, CoordinationProcess, Message, Note};
 
 const SERVERS_MAX: u8 = 3;
 /// The tracks' indexes. The last exists only with fencing.
@@ -111,7 +111,7 @@ pub(super) fn view(system: &Coordination, names: &Names, timeline: &Timeline<Coo
         tracks.push(track(label!("highest token", "token seen", "token"), vec![layout.ledger_id()], Some(0)));
     }
     let upcoming = [0, 1].map(|lane| match world.process(actors[lane]).filter(|_| !builder.has_verdict()) {
-        Some(Member::Cashier(cashier)) => upcoming(system, cashier.program_step, &builder.cashiers[lane]),
+        Some(CoordinationProcess::Cashier(cashier)) => upcoming(system, cashier.program_step, &builder.cashiers[lane]),
         _ => Vec::new(),
     });
     let (anomaly, safeguard) = (builder.anomaly.clone(), builder.safeguard.clone());

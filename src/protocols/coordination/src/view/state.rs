@@ -6,22 +6,22 @@ use model::view::{Row, RowGroup, RowValue, StoreEntry};
 use crate::cashier::CashierProgramStep;
 use crate::disk::LedgerState;
 use crate::store::{Store, Znode};
-use crate::{Coordination, Member, Message, Role, Session, words};
+use crate::{Coordination, CoordinationProcess, Message, Role, Session, words};
 
 pub(super) fn groups(role: Role, state: ServerState<'_, Coordination>) -> Vec<RowGroup> {
     let term = |term| vec![Row { key: "term", value: RowValue::Epoch(term) }];
     let (on_disk, in_memory) = match (state, role) {
-        (ServerState::Up(Member::Server(server)), _) => {
+        (ServerState::Up(CoordinationProcess::Server(server)), _) => {
             (term(server.raft().persistent.term), store_rows(&server.store))
         }
-        (ServerState::Up(Member::Cashier(cashier)), _) => {
+        (ServerState::Up(CoordinationProcess::Cashier(cashier)), _) => {
             let has_token = cashier.program_step != CashierProgramStep::RequestLock;
             let lock = if has_token { cashier.fencing_token.to_string() } else { "none".to_owned() };
             let own = [text("line", words::step(cashier.program_step)), text("lock", lock)];
             (Vec::new(), own.into_iter().chain(session_rows(&cashier.session)).collect())
         }
-        (ServerState::Up(Member::Ledger(book)), _) => (book_rows(&book.state), Vec::new()),
-        (ServerState::Up(Member::Shop(shop)), _) => {
+        (ServerState::Up(CoordinationProcess::Ledger(book)), _) => (book_rows(&book.state), Vec::new()),
+        (ServerState::Up(CoordinationProcess::Shop(shop)), _) => {
             let read = [text("version", shop.price_version)].into_iter().chain(session_rows(&shop.session));
             (vec![text("price", shop.price)], read.filter(|_| shop.session.last_seen_index > 0).collect())
         }
@@ -30,7 +30,7 @@ pub(super) fn groups(role: Role, state: ServerState<'_, Coordination>) -> Vec<Ro
         (ServerState::Down(disk), _) => {
             (disk.shop_price.iter().map(|price| text("price", price)).collect(), Vec::new())
         }
-        (ServerState::Up(Member::Client(_)), _) => (Vec::new(), Vec::new()),
+        (ServerState::Up(CoordinationProcess::Client(_)), _) => (Vec::new(), Vec::new()),
     };
     let groups = [
         RowGroup { title: "On disk", remark: "survives a crash", rows: on_disk },
@@ -64,7 +64,7 @@ fn session_rows(session: &Session) -> [Row; 4] {
 
 /// Returns a server's store entries, sorted by key.
 pub(super) fn store(state: ServerState<'_, Coordination>) -> Vec<StoreEntry> {
-    let ServerState::Up(Member::Server(server)) = state else { return Vec::new() };
+    let ServerState::Up(CoordinationProcess::Server(server)) = state else { return Vec::new() };
     let mut entries: Vec<StoreEntry> = Vec::new();
     for node in server.store.znodes.iter().take(STORE_KEYS_MAX) {
         let entry = StoreEntry { key: node.key.clone(), value: Some(node.value.clone()), ..StoreEntry::default() };

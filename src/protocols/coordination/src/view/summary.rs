@@ -11,7 +11,7 @@ use crate::disk::OPENING_BALANCE;
 use crate::ledger::PAYOUT;
 use crate::rollout::Rollout;
 use crate::store::Store;
-use crate::{Cashier, Coordination, Member, PriceDelivery, Server, words};
+use crate::{Cashier, Coordination, CoordinationProcess, PriceDelivery, Server, words};
 
 struct SummaryBuilder<'a> {
     system: &'a Coordination,
@@ -84,7 +84,7 @@ impl SummaryBuilder<'_> {
 
     fn cashier(&self, id: ProcessId) -> SummaryItem {
         let title = ["Cashier ", self.names.of(id)].concat();
-        let Some(Member::Cashier(cashier)) = self.world.process(id) else {
+        let Some(CoordinationProcess::Cashier(cashier)) = self.world.process(id) else {
             let lines = PROGRAM.map(|step| SummaryLine::new(words::step(step), Emphasis::Plain)).into();
             return SummaryItem {
                 lines,
@@ -158,14 +158,14 @@ impl SummaryBuilder<'_> {
 
     fn rollout(&self) -> Option<&Rollout> {
         match self.world.processes().get(self.system.layout.operator_id().index())? {
-            Some(Member::Client(client)) => client.price_rollout.as_ref(),
+            Some(CoordinationProcess::Client(client)) => client.price_rollout.as_ref(),
             _ => None,
         }
     }
 
     fn price(&self, shop: ProcessId) -> i64 {
         match self.world.process(shop) {
-            Some(Member::Shop(shop)) => shop.price,
+            Some(CoordinationProcess::Shop(shop)) => shop.price,
             _ => self.world.disk(shop).shop_price.unwrap_or(self.system.config.initial_price.into()),
         }
     }
@@ -193,8 +193,8 @@ impl SummaryBuilder<'_> {
 
     fn customers(&self) -> Vec<SummaryItem> {
         let clients = (0..=u8::MAX).map(ProcessId).zip(self.world.processes());
-        let item = |(id, member): (ProcessId, &Option<Member>)| {
-            let Some(Member::Client(client)) = member else { return None };
+        let item = |(id, member): (ProcessId, &Option<CoordinationProcess>)| {
+            let Some(CoordinationProcess::Client(client)) = member else { return None };
             let prices: Vec<String> = client.recent_prices_seen.iter().map(|(_, price)| price.to_string()).collect();
             let (value, remark) = match client.recent_prices_seen.last() {
                 Some((shop, _)) => (prices.join(", then "), ["latest page from ", self.names.of(*shop)].concat()),
@@ -209,8 +209,8 @@ impl SummaryBuilder<'_> {
     fn shop(&self, id: ProcessId, wanted: i64) -> SummaryItem {
         let (price, config) = (self.price(id), &self.system.config);
         let remark = match self.world.process(id) {
-            Some(Member::Shop(shop)) if !shop.prices_awaiting_deploy.is_empty() => "waits for a release",
-            Some(Member::Shop(shop)) if shop.price_delivery().is_none() => "reads a file",
+            Some(CoordinationProcess::Shop(shop)) if !shop.prices_awaiting_deploy.is_empty() => "waits for a release",
+            Some(CoordinationProcess::Shop(shop)) if shop.price_delivery().is_none() => "reads a file",
             _ if config.static_price_shop_count > 0 => "follows the store",
             _ => "",
         };
@@ -240,7 +240,7 @@ pub(super) fn liveness_goals(system: &Coordination, world: &World<Coordination>)
     let watchers =
         (0..layout.dynamic_price_shop_count).filter(|_| system.config.price_delivery == PriceDelivery::Watch);
     let reads = watchers.map(|nth| match world.process(layout.shop_id(nth)) {
-        Some(Member::Shop(shop)) => shop.price_version.into(),
+        Some(CoordinationProcess::Shop(shop)) => shop.price_version.into(),
         _ => 0,
     });
     let reads = reads.map(|progress| goal("every shop reads the latest price", target, progress));

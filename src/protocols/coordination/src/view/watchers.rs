@@ -3,7 +3,7 @@
 use model::view::scene::{PageView, RolloutPlan, Watcher, WatchersView};
 use sim::{EventKind, ProcessId, Span, Time, Timeline};
 
-use crate::{Coordination, Member, Note, PriceDelivery, Role};
+use crate::{Coordination, CoordinationProcess, Note, PriceDelivery, Role};
 
 const SERVERS_MAX: u8 = 5;
 const SHOPS_MAX: u8 = 12;
@@ -74,7 +74,9 @@ fn push_if_new(values: &mut Vec<(Time, i64)>, at: Time, price: i64) {
 }
 
 fn plan(system: &Coordination, timeline: &Timeline<Coordination>) -> Option<RolloutPlan> {
-    let Member::Client(operator) = timeline.world().process(system.layout.operator_id())? else { return None };
+    let CoordinationProcess::Client(operator) = timeline.world().process(system.layout.operator_id())? else {
+        return None;
+    };
     let rollout = operator.price_rollout.as_ref().filter(|rollout| rollout.bake_time > Span::ZERO)?;
     let is_pushed = system.config.price_delivery == PriceDelivery::PushByScript;
     let first_stage = if is_pushed { 1 } else { rollout.canary_shop_count.clamp(1, system.layout.shop_count) };

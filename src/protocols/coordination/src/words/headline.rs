@@ -9,7 +9,7 @@ use model::words::{Describe as _, count_with_noun};
 use sim::{Event, EventId, EventKind as Kind, Time, World};
 
 use crate::ledger::PAYOUT;
-use crate::{Coordination, Invariant, Member, Note, Violation};
+use crate::{Coordination, CoordinationProcess, Invariant, Note, Violation};
 
 type Scene<'a> = NarrationContext<'a, Coordination>;
 
@@ -133,7 +133,7 @@ impl Narrate for Coordination {
             return Some(format!("{} is down, so no cashier can pay out.", scene.name(layout.ledger_id())));
         }
         let price = |nth| match world.process(layout.shop_id(nth))? {
-            Member::Shop(shop) => Some((shop.price, layout.shop_id(nth))),
+            CoordinationProcess::Shop(shop) => Some((shop.price, layout.shop_id(nth))),
             _ => None,
         };
         let shops: Vec<_> = (0..layout.shop_count).filter_map(price).collect();

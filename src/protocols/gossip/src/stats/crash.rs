@@ -4,7 +4,7 @@ use model::collections::members::Members;
 use model::view::scene::Belief;
 use sim::{ProcessId, Time};
 
-use crate::{Member, Node};
+use crate::{GossipProcess, Node};
 
 /// The crash of a node that is still down.
 #[derive(Clone, Debug)]
@@ -26,10 +26,10 @@ pub(crate) struct Crash {
 }
 
 impl Crash {
-    pub(super) fn new(node: ProcessId, at: Time, processes: &[Option<Member>]) -> Self {
+    pub(super) fn new(node: ProcessId, at: Time, processes: &[Option<GossipProcess>]) -> Self {
         let (known_at, witnesses, samples, unsuspecting, unaware, awaited) = Default::default();
         let mut crash = Self { node, at, known_at, witnesses, samples, unsuspecting, unaware, awaited };
-        processes.iter().flatten().filter_map(Member::node).for_each(|observer| crash.add_observer(observer));
+        processes.iter().flatten().filter_map(GossipProcess::node).for_each(|observer| crash.add_observer(observer));
         crash
     }
 

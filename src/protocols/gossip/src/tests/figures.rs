@@ -9,7 +9,7 @@ use model::testing::{ms, random_outages, scenario, seeds};
 use model::view::scene::Belief;
 use sim::{Event, EventKind, ProcessId, Span, Time};
 
-use crate::{Gossip, GossipConfig, Member, Note};
+use crate::{Gossip, GossipConfig, GossipProcess, Note};
 
 const NODES: u8 = 6;
 const SECOND: u64 = 1_000_000;
@@ -121,7 +121,7 @@ fn crashes_verdicts_and_packets_are_counted_as_the_trace_and_the_lists_have_them
             }
             let (mut unaware_count, mut seconds) = (0, 0);
             for outage in &mut replay.down {
-                let nodes = world.processes().iter().flatten().filter_map(Member::node);
+                let nodes = world.processes().iter().flatten().filter_map(GossipProcess::node);
                 outage.unaware =
                     nodes.filter(|it| it.status_of(outage.node).belief != Belief::Dead).map(|it| it.id).collect();
                 let unaware = &outage.unaware - &replay.stopped;
@@ -147,8 +147,9 @@ fn crashes_verdicts_and_packets_are_counted_as_the_trace_and_the_lists_have_them
     }
 }
 
-fn count_clusters(processes: &[Option<Member>], stopped: &BTreeSet<ProcessId>) -> u64 {
-    let running = || processes.iter().flatten().filter_map(Member::node).filter(|node| !stopped.contains(&node.id));
+fn count_clusters(processes: &[Option<GossipProcess>], stopped: &BTreeSet<ProcessId>) -> u64 {
+    let running =
+        || processes.iter().flatten().filter_map(GossipProcess::node).filter(|node| !stopped.contains(&node.id));
     let mut clusters: BTreeMap<_, _> = running().map(|node| (node.id, node.id)).collect();
     for one in running() {
         for other in running().filter(|other| one.status_of(other.id).belief != Belief::Dead) {

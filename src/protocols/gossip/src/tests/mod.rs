@@ -179,7 +179,7 @@ fn the_count_of_the_unaware_follows_the_lists_through_pauses_and_restarts() {
             .processes()
             .iter()
             .flatten()
-            .filter_map(crate::Member::node)
+            .filter_map(crate::GossipProcess::node)
             .filter(|it| stats.healthy.contains(it.id));
         let unaware = healthy.filter(|node| node.status_of(crashed).belief != Dead).count();
         assert_eq!(usize::from(stats.count_unaware()), unaware, "at {at} ms");

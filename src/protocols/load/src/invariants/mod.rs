@@ -4,8 +4,8 @@
 //! that a process loses track of shows up as a mismatch. A step's cost is proportional to what it changed.
 
 mod flows;
-mod ledger;
 mod meters;
+mod request_audit;
 mod violation;
 
 use std::sync::Arc;
@@ -18,10 +18,10 @@ use super::calls::{CallStats, Caller, TENTHS_PER_TOKEN};
 use super::config::LoadConfig;
 use super::server::{Server, ServerStats};
 use super::tracer::Tracer;
-use super::{Client, Member, Message};
+use super::{Client, LoadProcess, Message};
 pub(crate) use flows::span_of;
-use ledger::Ledger;
 pub(crate) use meters::Meters;
+use request_audit::RequestAudit;
 pub(crate) use violation::{Invariant, Violation};
 
 /// The monitor's state. Only the first violation of each invariant is reported.
@@ -31,7 +31,7 @@ pub struct InvariantMonitor {
     nodes: usize,
     /// `None` for a system that is too large to draw as a trace.
     pub(crate) tracer: Option<Tracer>,
-    ledgers: Vec<Ledger>,
+    audits: Vec<RequestAudit>,
     /// Each process's last seen call counts, and its retry budget as the monitor computes it, in tenths of a token.
     callers: Vec<CallerAccount>,
     /// Each node's last seen counts.
@@ -59,7 +59,7 @@ impl InvariantMonitor {
         Self {
             nodes,
             tracer: Tracer::new(&config, clients),
-            ledgers: (0..clients).map(|_| Ledger::default()).collect(),
+            audits: (0..clients).map(|_| RequestAudit::default()).collect(),
             callers: (0..nodes + clients).map(|_| CallerAccount::default()).collect(),
             served: vec![ServerStats::default(); nodes],
             meters,
@@ -164,30 +164,36 @@ fn check_rotation_limit(id: ProcessId, client: &Client, violations: &mut Vec<Vio
     }
 }
 
-impl Monitor<Member> for InvariantMonitor {
+impl Monitor<LoadProcess> for InvariantMonitor {
     type Violation = Violation;
 
-    fn observe(&mut self, at: Time, who: ProcessId, processes: &[Option<Member>], violations: &mut Vec<Violation>) {
+    fn observe(
+        &mut self,
+        at: Time,
+        who: ProcessId,
+        processes: &[Option<LoadProcess>],
+        violations: &mut Vec<Violation>,
+    ) {
         self.meters.advance_to(at);
-        if let Some(caller) = processes[who.index()].as_ref().and_then(Member::caller) {
+        if let Some(caller) = processes[who.index()].as_ref().and_then(LoadProcess::caller) {
             self.meters.flows.record_step(&caller.flows);
         }
         let first = violations.len();
         match processes[who.index()].as_ref() {
-            Some(Member::Client(client)) => {
+            Some(LoadProcess::Client(client)) => {
                 if who.index() == self.nodes {
                     self.meters.flows.record_settings(at, client);
                 }
-                let ledger = &mut self.ledgers[who.index() - self.nodes];
-                ledger.observe(at, who, client, &mut self.meters, violations);
+                let audit = &mut self.audits[who.index() - self.nodes];
+                audit.observe(at, who, client, &mut self.meters, violations);
                 self.check_caller(who, Some(&client.outgoing_calls), violations);
                 check_rotation_limit(who, client, violations);
             }
-            Some(Member::Server(server)) => {
+            Some(LoadProcess::Server(server)) => {
                 self.check_server(at, who, Some(server), violations);
                 self.check_caller(who, server.outgoing_calls.as_ref(), violations);
             }
-            Some(Member::ControlPlane(_)) | None => {
+            Some(LoadProcess::ControlPlane(_)) | None => {
                 self.check_server(at, who, None, violations);
                 self.check_caller(who, None, violations);
             }
@@ -211,9 +217,9 @@ impl Monitor<Member> for InvariantMonitor {
     }
 
     fn bytes(&self) -> usize {
-        let ledgers: usize = self.ledgers.iter().map(Ledger::bytes).sum();
+        let audits: usize = self.audits.iter().map(RequestAudit::bytes).sum();
         let callers = size_of_val(self.callers.as_slice()) + size_of_val(self.served.as_slice());
         let tracer = self.tracer.as_ref().map_or(0, Tracer::bytes);
-        size_of::<Self>() + size_of_val(&*self.config) + tracer + ledgers + callers + self.meters.bytes()
+        size_of::<Self>() + size_of_val(&*self.config) + tracer + audits + callers + self.meters.bytes()
     }
 }

@@ -24,7 +24,7 @@ fn a_pause_is_reported_by_state_changes_not_per_request() {
     let run = run(&troubled());
     let events = run.events(Time::ZERO, run.end_time());
     let summary = events.iter().filter(|event| event.kind.belongs_in_run_summary() && event.at > secs(1));
-    let told: Vec<&str> = summary.map(|event| event.text.as_str()).collect();
+    let sentences: Vec<&str> = summary.map(|event| event.text.as_str()).collect();
     for words in [
         "The lesson pauses N1",
         "N0's calls begin to fail: no answer comes in time",
@@ -35,9 +35,13 @@ fn a_pause_is_reported_by_state_changes_not_per_request() {
         "N0's circuit breaker closes: that call was answered",
         "c1's calls are answered again",
     ] {
-        assert!(told.iter().any(|text| text.starts_with(words)), "nothing tells: {words}\n{}", told.join("\n"));
+        assert!(
+            sentences.iter().any(|text| text.starts_with(words)),
+            "nothing tells: {words}\n{}",
+            sentences.join("\n")
+        );
     }
-    assert!(told.len() < 40, "{} sentences:\n{}", told.len(), told.join("\n"));
+    assert!(sentences.len() < 40, "{} sentences:\n{}", sentences.len(), sentences.join("\n"));
 }
 
 #[test]

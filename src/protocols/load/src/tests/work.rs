@@ -69,8 +69,8 @@ fn a_client_reports_each_outcome_by_name() {
     let tier = Tier { queue_capacity: 20, ..Tier::default() };
     let run = run(&scenario(&[(1, tier)], demand(200, calls), 5));
     let client = run.view().clients.remove(0);
-    let said = |key| row_value(&client.inspector_groups, key);
+    let shown = |key| row_value(&client.inspector_groups, key);
     assert!(client.failed_ops > 100 && client.timed_out_ops > 100, "{client:?}");
-    assert_eq!(said("refused or failed"), format!("Text(\"{}\")", client.failed_ops));
-    assert_eq!(said("timed out"), format!("Text(\"{}\")", client.timed_out_ops));
+    assert_eq!(shown("refused or failed"), format!("Text(\"{}\")", client.failed_ops));
+    assert_eq!(shown("timed out"), format!("Text(\"{}\")", client.timed_out_ops));
 }

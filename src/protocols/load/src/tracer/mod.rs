@@ -8,7 +8,7 @@ use sim::{ProcessId, Time};
 
 pub(crate) use self::pages::{PageLog, PageRecord};
 pub(crate) use self::tree::TreeSampler;
-use crate::{LoadConfig, Member, Tier};
+use crate::{LoadConfig, LoadProcess, Tier};
 
 #[derive(Clone, Debug)]
 pub(crate) enum Tracer {
@@ -33,9 +33,9 @@ impl Tracer {
     }
 
     /// Records a step or a crash of `who`.
-    pub(crate) fn observe(&mut self, at: Time, who: ProcessId, processes: &[Option<Member>]) {
+    pub(crate) fn observe(&mut self, at: Time, who: ProcessId, processes: &[Option<LoadProcess>]) {
         match (self, &processes[who.index()]) {
-            (Self::Pages(log), Some(Member::Client(client))) => log.observe(at, client),
+            (Self::Pages(log), Some(LoadProcess::Client(client))) => log.observe(at, client),
             (Self::Pages(_), _) => {}
             (Self::Tree(sampler), _) => sampler.observe(at, who, processes),
         }

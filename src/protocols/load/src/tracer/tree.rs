@@ -4,7 +4,7 @@ use model::view::scene::fan_out::{CallOutcome, CallTreeView, TreeCall};
 use model::view::scene::queue::Flow;
 use sim::{ProcessId, Span, Time};
 
-use crate::Member;
+use crate::LoadProcess;
 use crate::calls::{CallEvent, Caller, Settlement};
 use crate::client::RequestEvent;
 use crate::message::CallId;
@@ -42,14 +42,14 @@ impl TreeSampler {
         oldest.filter(|it| now.since(it.started) >= OVERDUE).or(self.finished.as_ref()).or(oldest)
     }
 
-    pub(super) fn observe(&mut self, at: Time, who: ProcessId, processes: &[Option<Member>]) {
+    pub(super) fn observe(&mut self, at: Time, who: ProcessId, processes: &[Option<LoadProcess>]) {
         let process = processes[who.index()].as_ref();
-        for event in process.and_then(Member::client).map_or(&[][..], |client| client.request_events()) {
+        for event in process.and_then(LoadProcess::client).map_or(&[][..], |client| client.request_events()) {
             if let RequestEvent::Started(number) = *event {
                 self.start(at, number);
             }
         }
-        let layer = process.and_then(Member::server).map_or(0, |server| server.one_based_tier() as usize) + 1;
+        let layer = process.and_then(LoadProcess::server).map_or(0, |server| server.one_based_tier() as usize) + 1;
         // A call that timed out in a queue can still cause others.
         if let Some(sample) = &mut self.finished {
             sample.observe(who, process, layer);
@@ -81,7 +81,7 @@ impl TreeSampler {
 
 impl Sample {
     /// Records a step or a crash of a process that calls `layer`. Returns whether it may have finished the request.
-    fn observe(&mut self, who: ProcessId, process: Option<&Member>, layer: usize) -> bool {
+    fn observe(&mut self, who: ProcessId, process: Option<&LoadProcess>, layer: usize) -> bool {
         let Some(member) = process else {
             while self.close(who, None, CallOutcome::Unanswered) {}
             return true;
@@ -135,8 +135,8 @@ impl Sample {
     }
 
     /// Whether the request has ended, and nobody waits for one of its calls or is about to retry one.
-    fn is_finished(&self, processes: &[Option<Member>]) -> bool {
-        let mut unsettled = processes.iter().flatten().filter_map(Member::caller).flat_map(Caller::unsettled);
+    fn is_finished(&self, processes: &[Option<LoadProcess>]) -> bool {
+        let mut unsettled = processes.iter().flatten().filter_map(LoadProcess::caller).flat_map(Caller::unsettled);
         self.calls[0].outcome != CallOutcome::Pending
             && self.pending.is_empty()
             && unsettled.all(|(request, ..)| request.sequence != self.number)

@@ -3,10 +3,10 @@
 use model::chart::{MOVING_AVERAGE_WINDOWS, NodeCounts};
 use model::view::scene::{Design, Designs, KeyHome, KeysView, Placement};
 use model::view::{Figure, Summary, SummaryItem};
-use model::words::{count_with_noun, with_commas};
+use model::words::{count_with_noun, pluralize, with_commas};
 use sim::{Action, EventKind, ProcessId, Share, Time, Timeline};
 
-use super::measured::{Measured, figure, last, per_second, percent, sum};
+use super::measured::{Measured, last, per_second, percent, saturating_figure, sum};
 use crate::cache::Cache;
 use crate::command::Command;
 use crate::keys::{KeyMap, VIRTUAL_NODES};
@@ -20,12 +20,13 @@ const STAMPEDE_WINDOWS: usize = 2;
 pub(super) fn summary(run: &Measured<'_>) -> Summary {
     let (front, workload) = (&run.config.tiers[0], &run.config.workload);
     let mut figures = Vec::new();
-    figures.extend((front.nodes.len() > 1).then(|| figure("Machines", run.client.pool.configured_size)));
+    figures.extend((front.nodes.len() > 1).then(|| saturating_figure("Machines", run.client.pool.configured_size)));
     match (keys_moved(run), front.cache) {
-        (Some(moved), Some(_)) => figures.push(figure("Keys moved", moved)),
+        (Some(moved), Some(_)) => figures.push(saturating_figure("Keys moved", moved)),
         (None, Some(_)) => {
-            figures
-                .extend(database(run).map(|id| figure(&["Calls to ", run.names.of(id)].concat(), calls_to(run, id))));
+            figures.extend(
+                database(run).map(|id| saturating_figure(&["Calls to ", run.names.of(id)].concat(), calls_to(run, id))),
+            );
         }
         (_, None) => {
             figures.extend(workload.key_distribution.filter(|keys| keys.write_share.0 > 0).map(|_| extra_calls(run)));
@@ -35,7 +36,7 @@ pub(super) fn summary(run: &Measured<'_>) -> Summary {
         Some(_) => ("% failing or late", "% failing or late, last 2 s"),
         None => ("% failing", "% failing, last 2 s"),
     };
-    let failing = figure(name, run.percent_failing_now()).with_error_flag(run.percent_failing_now() > 1);
+    let failing = saturating_figure(name, run.percent_failing_now()).with_error_flag(run.percent_failing_now() > 1);
     figures.push(Figure { label: Some(label), ..failing });
     let item = |id: ProcessId| {
         let load = run.load(id, MOVING_AVERAGE_WINDOWS);
@@ -101,7 +102,7 @@ fn calls_to(run: &Measured<'_>, id: ProcessId) -> usize {
 fn extra_calls(run: &Measured<'_>) -> Figure {
     let windows = last(&run.metrics.windows, EXTRA_CALL_WINDOWS);
     let extra = sum(windows, |window| window.retries_and_fanout);
-    figure("% extra calls", percent(extra, sum(windows, |window| window.requests_started)))
+    saturating_figure("% extra calls", percent(extra, sum(windows, |window| window.requests_started)))
 }
 
 /// Returns the changes so far to the numbers of machines and of copies.
@@ -198,7 +199,7 @@ fn phases(run: &Measured<'_>, changes: &[(Time, Command)]) -> Vec<Design> {
     let mut machines = run.config.initial_node_count(0) as u32;
     let mut copies = run.config.workload.key_distribution.map_or(1, |keys| keys.replica_count);
     let settings = |machines: u32, copies: u32| {
-        let copies = format!("{copies} {}", if copies == 1 { "copy" } else { "copies" });
+        let copies = pluralize(copies.into(), "copy", "copies");
         vec![count_with_noun(machines.into(), "machine"), copies, rule_name(run).to_owned()]
     };
     let (mut all, mut from) = (Vec::new(), Time::ZERO);

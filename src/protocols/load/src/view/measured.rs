@@ -6,7 +6,7 @@ use model::view::scene::{Design, MachineLoad};
 use model::words::Names;
 use sim::{ProcessId, Span, Time, World};
 
-use crate::{Client, Load, LoadConfig, Member, Server};
+use crate::{Client, Load, LoadConfig, LoadProcess, Server};
 
 /// The time after which a share of failed requests says something about a design.
 const CONCLUSIVE_AFTER: Span = Span::from_secs(2);
@@ -24,7 +24,7 @@ impl<'a> Measured<'a> {
     /// Returns `None` for a system that has neither zones nor keys.
     pub(super) fn of(load: &'a Load, names: &'a Names, world: &'a World<Load>) -> Option<Self> {
         let (config, client_id) = (&*load.config, ProcessId(load.node_count));
-        let client = world.processes().iter().flatten().find_map(Member::client)?;
+        let client = world.processes().iter().flatten().find_map(LoadProcess::client)?;
         let is_drawn = !config.zones.is_empty() || config.workload.key_distribution.is_some();
         is_drawn.then(|| Self {
             config,
@@ -83,7 +83,7 @@ impl<'a> Measured<'a> {
     }
 }
 
-pub(super) fn figure(name: &str, value: usize) -> Figure {
+pub(super) fn saturating_figure(name: &str, value: usize) -> Figure {
     Figure::new(name, i64::try_from(value).unwrap_or(i64::MAX))
 }
 

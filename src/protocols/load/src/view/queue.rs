@@ -6,7 +6,7 @@ use sim::{ProcessId, Protocol as _, Span, Time, World};
 
 use crate::calls::TENTHS_PER_TOKEN;
 use crate::invariants::{Meters, span_of};
-use crate::{CallId, Load, Member, Message, QueueOrder, Server, Tier};
+use crate::{CallId, Load, LoadProcess, Message, QueueOrder, Server, Tier};
 
 /// The most samples in a history.
 const SAMPLES_MAX: usize = 480;
@@ -104,7 +104,8 @@ impl Moment<'_> {
     }
 
     fn server(&self, tier: &Tier, id: ProcessId) -> ServerView {
-        let (server, flows) = (self.world.process(id).and_then(Member::server), &self.meters.flows.nodes[id.index()]);
+        let (server, flows) =
+            (self.world.process(id).and_then(LoadProcess::server), &self.meters.flows.nodes[id.index()]);
         let request = |from, call, is_repeat| Request { patience: self.patience(from, call), is_repeat };
         let (active, mut queue) = server.map(|it| it.describe_requests(&request)).unwrap_or_default();
         for flight in self.world.inbox(id) {
@@ -134,7 +135,7 @@ impl Moment<'_> {
     fn patience(&self, from: ProcessId, call: CallId) -> u8 {
         match self.world.process(from) {
             Some(process) if call.is_health_check() => 100 * u8::from(process.is_awaiting(call)),
-            process => process.and_then(Member::caller).map_or(0, |it| it.patience(call, self.world.clock(from))),
+            process => process.and_then(LoadProcess::caller).map_or(0, |it| it.patience(call, self.world.clock(from))),
         }
     }
 }

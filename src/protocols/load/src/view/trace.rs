@@ -8,7 +8,7 @@ use model::view::scene::fan_out::{CallLayer, CallTreeView, Page, PagesView, Spee
 use sim::{EventKind, ProcessId, Span, Timeline, World};
 
 use crate::tracer::{PageLog, PageRecord, Tracer, TreeSampler};
-use crate::{BalancingPolicy, Client, KeyPlacement, Load, Member, Message, Server};
+use crate::{BalancingPolicy, Client, KeyPlacement, Load, LoadProcess, Message, Server};
 
 /// The time for which a page stays opened, so that it can be read while the run plays.
 const OPENED_FOR: Span = Span::from_secs(1);
@@ -28,7 +28,7 @@ pub(super) fn scene(load: &Load, timeline: &Timeline<Load>) -> Option<SceneView>
 fn call_tree(load: &Load, world: &World<Load>, sampler: &TreeSampler, client: &Client) -> CallTreeView {
     let (sample, tiers) = (sampler.sample(world.now()), &load.config.tiers);
     let is_failing =
-        |id| !world.is_paused(id) && world.process(id).and_then(Member::server).is_some_and(Server::has_lost_data);
+        |id| !world.is_paused(id) && world.process(id).and_then(LoadProcess::server).is_some_and(Server::has_lost_data);
     let meters = world.monitor().meters_at(world.now());
     let windows = meters.windows();
     let layer = |nth: usize| {

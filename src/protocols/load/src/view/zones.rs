@@ -7,7 +7,7 @@ use model::view::{Figure, Summary, SummaryItem};
 use model::words::count_with_noun;
 use sim::Time;
 
-use super::measured::{Measured, failed, figure, per_second, percent_failing, sum};
+use super::measured::{Measured, failed, per_second, percent_failing, saturating_figure, sum};
 use crate::message::CheckKind;
 
 /// The number of windows in a step of the history, and in a machine's rate of calls.
@@ -18,8 +18,8 @@ pub(super) fn summary(run: &Measured<'_>) -> Summary {
     let answered = 100 - percent_failing(run.metrics.windows_between(outage.unwrap_or(Time::ZERO), run.world.now()));
     let label = outage.map(|_| "% answered since the outage");
     let figures = vec![
-        figure("Machines", run.client.pool.joined_node_count()),
-        figure("In rotation", run.client.outgoing_calls.routing.nodes_in_rotation.len()),
+        saturating_figure("Machines", run.client.pool.joined_node_count()),
+        saturating_figure("In rotation", run.client.outgoing_calls.routing.nodes_in_rotation.len()),
         Figure { label, ..figure("% answered so far", answered).with_error_flag(answered < 99) },
     ];
     let item = |nth| {

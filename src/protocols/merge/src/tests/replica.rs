@@ -14,7 +14,7 @@ fn replica(id: u8) -> Harness<Merge> {
     Harness::new(Merge { replica_names, clients: Vec::new(), config, subject: String::new() }, id)
 }
 
-fn ask(replica: &mut Harness<Merge>, seq: u32, op: Op) -> StepEffects<Member> {
+fn ask(replica: &mut Harness<Merge>, seq: u32, op: Op) -> StepEffects<MergeProcess> {
     replica.receive(CLIENT, Message::Request { id: OpId { client: ProcessId(CLIENT), seq }, op })
 }
 
@@ -22,11 +22,11 @@ fn visit() -> Op {
     Op::Append { key: "visitors".into(), value: "1".into() }
 }
 
-fn to(effects: &StepEffects<Member>, receiver: u8) -> Message {
+fn to(effects: &StepEffects<MergeProcess>, receiver: u8) -> Message {
     effects.sent().into_iter().find(|(to, _)| *to == receiver).expect("it is sent something").1
 }
 
-fn receivers(effects: &StepEffects<Member>) -> Vec<u8> {
+fn receivers(effects: &StepEffects<MergeProcess>) -> Vec<u8> {
     effects.sent().into_iter().map(|(to, _)| to).collect()
 }
 

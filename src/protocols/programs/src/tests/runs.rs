@@ -7,22 +7,22 @@ use super::{figures, lines, scenario};
 use crate::Isolation;
 
 /// Generates a transaction on three rows that reads and then runs one or two more statements, or sometimes a lone one.
-fn transaction(dice: &mut SeededRng) -> String {
+fn transaction(rng: &mut SeededRng) -> String {
     let any = ["read #", "read # for update", "write # = 5", "write # = 7", "add 1 to #", "take 2 from #"];
     let statement =
-        |dice: &mut SeededRng, shapes: &[&str]| dice.choose(shapes).replace('#', dice.choose(&["a", "b", "c"]));
-    if dice.in_range(0, 5) == 0 {
-        return statement(dice, &any);
+        |rng: &mut SeededRng, shapes: &[&str]| rng.choose(shapes).replace('#', rng.choose(&["a", "b", "c"]));
+    if rng.in_range(0, 5) == 0 {
+        return statement(rng, &any);
     }
-    let mut statements: Vec<String> = (0..dice.in_range(1, 2)).map(|_| statement(dice, &["read #"])).collect();
-    statements.extend((0..dice.in_range(1, 2)).map(|_| statement(dice, &any)));
+    let mut statements: Vec<String> = (0..rng.in_range(1, 2)).map(|_| statement(rng, &["read #"])).collect();
+    statements.extend((0..rng.in_range(1, 2)).map(|_| statement(rng, &any)));
     format!("begin; {}; commit", statements.join("; "))
 }
 
 /// Returns the invariants that four services violate with random transactions.
 fn violated_invariants(seed: u64, forget_reads: bool) -> Vec<&'static str> {
-    let dice = &mut SeededRng::new(seed);
-    let programs = [(); 4].map(|()| transaction(dice));
+    let rng = &mut SeededRng::new(seed);
+    let programs = [(); 4].map(|()| transaction(rng));
     let scenario = scenario(&programs.each_ref().map(String::as_str), Span::from_millis(60), |config| {
         (config.isolation_level, config.broken_rules.skip_read_set_tracking) = (Isolation::Serializable, forget_reads);
         for service in &mut config.services {
@@ -44,9 +44,9 @@ fn random_transactions_are_serializable_unless_reads_are_forgotten() {
 #[test]
 fn random_inserts_are_serializable_unless_reads_are_forgotten() {
     let violated = |seed, forget_reads| {
-        let dice = &mut SeededRng::new(seed);
+        let rng = &mut SeededRng::new(seed);
         let any = ["read s", "read s for update", "insert into s", "insert into s", "read a", "add 1 to a"];
-        let programs = [(); 3].map(|()| format!("begin; {}; commit", [(); 3].map(|()| dice.choose(&any)).join("; ")));
+        let programs = [(); 3].map(|()| format!("begin; {}; commit", [(); 3].map(|()| rng.choose(&any)).join("; ")));
         let scenario = scenario(&programs.each_ref().map(String::as_str), Span::from_millis(60), |config| {
             config.initial_rows = lines("a = 10; s = 0 rows");
             (config.isolation_level, config.broken_rules.skip_read_set_tracking) =

@@ -31,7 +31,7 @@ pub(super) fn summary(system: &Programs, names: &Names, world: &World<Programs>)
     let stores = config.database_node.iter().chain(&config.queue_node).chain(&config.cache_node);
     programs.extend(stores.map(|store| picture.store(*store)));
     programs.append(&mut tiles);
-    let figures = system.code.figures.iter().map(|figure| picture.figure(figure)).collect();
+    let figures = system.code.figures.iter().map(|figure| picture.evaluate_figure(figure)).collect();
     Summary { figures, items: programs }
 }
 
@@ -55,7 +55,7 @@ impl Picture<'_> {
         Some(self.disk(code.store_of(&code.rows[row])?).rows[row].value)
     }
 
-    fn figure(&self, figure: &FigureSpec) -> Figure {
+    fn evaluate_figure(&self, figure: &FigureSpec) -> Figure {
         let monitor = self.world.monitor();
         let value = figure.value.value(&|operand| self.stored_value(operand).unwrap_or_else(|| monitor.value(operand)));
         let failures = matches!(figure.value.0[..], [(_, Operand::Counter(_, Counter::Failed | Counter::Errors))]);

@@ -4,7 +4,7 @@ use model::headline::{
     CompletedOp, HEADLINE_CHARS_MAX, Headline, Narrate, Narration, NarrationContext, first_fitting_text,
 };
 use model::op::Outcome;
-use model::words::{Describe as _, with_commas};
+use model::words::{Describe as _, capitalize, with_commas};
 use sim::{Event, EventKind, Time, World};
 
 use crate::language::{Counter, Operand, TableStatement};
@@ -171,13 +171,4 @@ impl Narrate for Programs {
         let client = event.process.filter(|_| is_refused_locally)?;
         Narration::turning_point(format!("{} can't do that, so nothing changes.", scene.name(client)))
     }
-}
-
-/// Capitalizes the first letter, if it is ASCII.
-fn capitalize(text: &str) -> String {
-    let mut text = text.to_owned();
-    if let Some(first) = text.get_mut(..1) {
-        first.make_ascii_uppercase();
-    }
-    text
 }

@@ -23,7 +23,7 @@ pub struct PendingRequest {
     pub key: String,
     pub kind: RequestKind,
     /// One for each of the key's N replicas.
-    pub response_slots: Vec<ResponseSlot>,
+    pub expected_responses: Vec<ExpectedResponse>,
     pub replied_to_client: bool,
     /// The timeout of the current round, on the coordinator's clock; `None` if no server is left to ask.
     pub response_deadline: Option<Time>,
@@ -35,7 +35,7 @@ pub struct PendingRequest {
 
 /// One of the N responses that a request waits for, from a replica or from a fallback in its place (§4.6).
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub struct ResponseSlot {
+pub struct ExpectedResponse {
     pub intended_replica: ProcessId,
     /// The server asked last: the replica or a fallback.
     pub last_server_asked: ProcessId,
@@ -44,20 +44,24 @@ pub struct ResponseSlot {
 
 impl PendingRequest {
     pub fn responders(&self) -> Members {
-        self.response_slots.iter().filter_map(|slot| slot.answered_by).collect()
+        self.expected_responses.iter().filter_map(|slot| slot.answered_by).collect()
     }
 
     /// The replicas that have not responded, directly or through a fallback.
     fn silent(&self) -> Members {
-        self.response_slots.iter().filter(|slot| slot.answered_by.is_none()).map(|slot| slot.intended_replica).collect()
+        self.expected_responses
+            .iter()
+            .filter(|slot| slot.answered_by.is_none())
+            .map(|slot| slot.intended_replica)
+            .collect()
     }
 
     /// Fills the slot that waits for this server. Returns whether there was one.
     fn record_response(&mut self, from: ProcessId) -> bool {
-        let expected = |slot: &&mut ResponseSlot| {
+        let expected = |slot: &&mut ExpectedResponse| {
             slot.answered_by.is_none() && (slot.last_server_asked == from || slot.intended_replica == from)
         };
-        let slot = self.response_slots.iter_mut().find(expected);
+        let slot = self.expected_responses.iter_mut().find(expected);
         slot.map(|slot| slot.answered_by = Some(from)).is_some()
     }
 
@@ -73,7 +77,7 @@ impl PendingRequest {
     }
 
     pub(super) fn bytes(&self) -> usize {
-        size_of::<Self>() + self.key.len() + self.response_slots.len() * size_of::<ResponseSlot>()
+        size_of::<Self>() + self.key.len() + self.expected_responses.len() * size_of::<ExpectedResponse>()
     }
 }
 
@@ -106,19 +110,20 @@ impl Server {
         if matches!(kind, RequestKind::Get(_)) {
             self.volatile.milestones_this_step.push(RequestMilestone::ReadStarted(id, key.clone()));
         }
-        let slot = |&replica| ResponseSlot { intended_replica: replica, last_server_asked: replica, answered_by: None };
+        let slot =
+            |&replica| ExpectedResponse { intended_replica: replica, last_server_asked: replica, answered_by: None };
         let mut request = PendingRequest {
             op_id: id,
             attempt_started_at: ctx.clock(),
             key,
             kind,
-            response_slots: replicas.iter().map(slot).collect(),
+            expected_responses: replicas.iter().map(slot).collect(),
             replied_to_client: false,
             response_deadline: Some(ctx.clock() + self.config.replica_timeout),
             retried: false,
             asked: replicas.into_iter().collect(),
         };
-        for nth in 0..request.response_slots.len() {
+        for nth in 0..request.expected_responses.len() {
             self.ask(&mut request, nth, ctx);
         }
         self.advance(request, ctx);
@@ -144,9 +149,9 @@ impl Server {
         request.retried = false;
         request.response_deadline = Some(ctx.clock() + self.config.replica_timeout);
         request.asked =
-            request.responders().union(request.response_slots.iter().map(|slot| slot.intended_replica).collect());
-        for nth in 0..request.response_slots.len() {
-            let slot = &mut request.response_slots[nth];
+            request.responders().union(request.expected_responses.iter().map(|slot| slot.intended_replica).collect());
+        for nth in 0..request.expected_responses.len() {
+            let slot = &mut request.expected_responses[nth];
             if slot.answered_by.is_none() {
                 slot.last_server_asked = slot.intended_replica;
                 self.ask(request, nth, ctx);
@@ -183,14 +188,15 @@ impl Server {
 impl Server {
     /// Sends a slot's request, with a hint if a put goes to a fallback (§4.6). The coordinator serves its own locally.
     fn ask(&mut self, request: &mut PendingRequest, nth: usize, ctx: &mut Ctx<'_>) {
-        let ResponseSlot { intended_replica: replica, last_server_asked: asked, .. } = request.response_slots[nth];
+        let ExpectedResponse { intended_replica: replica, last_server_asked: asked, .. } =
+            request.expected_responses[nth];
         let hint = (asked != replica).then_some(replica);
         let (id, attempt, key) = (request.op_id, request.attempt_started_at, &request.key);
         match (&mut request.kind, asked == self.id) {
             (RequestKind::Put(version), true) => {
                 let version = Arc::clone(version);
                 self.local_put(key, &version, hint, self.id, ctx);
-                request.response_slots[nth].answered_by = Some(asked);
+                request.expected_responses[nth].answered_by = Some(asked);
             }
             (RequestKind::Put(version), false) => {
                 let message =
@@ -199,7 +205,7 @@ impl Server {
             }
             (RequestKind::Get(answers), true) => {
                 answers.push((asked, Arc::new(self.local_get(key))));
-                request.response_slots[nth].answered_by = Some(asked);
+                request.expected_responses[nth].answered_by = Some(asked);
             }
             (RequestKind::Get(_), false) => {
                 ctx.fsync_and_send(asked, Message::ReplicaRead { id, attempt, key: key.clone() });
@@ -329,14 +335,14 @@ impl Server {
         let Some(mut request) = self.volatile.pending_requests.remove(&id) else { return };
         let is_put = matches!(request.kind, RequestKind::Put(_));
         let mut asks_more = false;
-        for nth in 0..request.response_slots.len() {
-            if request.response_slots[nth].answered_by.is_some() {
+        for nth in 0..request.expected_responses.len() {
+            if request.expected_responses[nth].answered_by.is_some() {
                 continue;
             }
-            let replica = request.response_slots[nth].intended_replica;
+            let replica = request.expected_responses[nth].intended_replica;
             if let Some(fallback) = self.next_fallback(&request).filter(|_| is_put || !request.replied_to_client) {
                 ctx.note(Note::FallbackServerAsked { id, unresponsive: replica, fallback });
-                request.response_slots[nth].last_server_asked = fallback;
+                request.expected_responses[nth].last_server_asked = fallback;
                 request.asked = request.asked.with(fallback);
                 self.ask(&mut request, nth, ctx);
                 asks_more = true;
@@ -378,7 +384,7 @@ impl Server {
         let lacks = |of: &Versions| {
             if rules.repair_from_first_reply { *of != *versions } else { !of.has_or_supersedes_all(&versions) }
         };
-        let replicas: Members = request.response_slots.iter().map(|slot| slot.intended_replica).collect();
+        let replicas: Members = request.expected_responses.iter().map(|slot| slot.intended_replica).collect();
         let stale = answers.iter().filter(|(from, found)| replicas.contains(*from) && lacks(found));
         let targets: Members = stale.map(|(from, _)| *from).collect();
         if targets.is_empty() || versions.is_empty() || !self.config.read_repair {

@@ -20,9 +20,9 @@ use crate::message::Message;
 use crate::note::Note;
 use crate::ring::Ring;
 use crate::version::{Version, Versions};
-use crate::{Ctx, Member, QuorumConfig, Timer};
+use crate::{Ctx, QuorumConfig, QuorumProcess, Timer};
 
-pub(crate) use coordinator::{PendingRequest, ResponseSlot};
+pub(crate) use coordinator::{ExpectedResponse, PendingRequest};
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Server {
@@ -73,7 +73,7 @@ impl Server {
     }
 }
 
-impl RoleHandler<Member> for Server {
+impl RoleHandler<QuorumProcess> for Server {
     /// Starts anti-entropy at a random offset, so that servers do not all run it at once.
     fn start(&mut self, ctx: &mut Ctx<'_>) {
         let has_peers = !self.ring.peers_sharing_keys(self.id).is_empty();

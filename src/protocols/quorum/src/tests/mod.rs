@@ -29,7 +29,7 @@ struct Harness {
     now: Time,
 }
 
-type StepEffects = Vec<sim::process::EffectOf<Member>>;
+type StepEffects = Vec<sim::process::EffectOf<QuorumProcess>>;
 
 impl Harness {
     fn new(who: ProcessId, servers: u8, config: QuorumConfig) -> Self {
@@ -42,7 +42,7 @@ impl Harness {
         let (id, mut effects) = (self.server.id(), Vec::new());
         act(&mut self.server, &mut Ctx::new(id, self.now, self.now, Chance::new(1), &mut effects));
         let mut unsynced = Vec::new();
-        testing::apply_disk_writes::<Member>(&effects, &mut self.disk, &mut unsynced, true);
+        testing::apply_disk_writes::<QuorumProcess>(&effects, &mut self.disk, &mut unsynced, true);
         assert!(unsynced.is_empty(), "all is on disk after a step");
         assert_eq!(self.disk, self.server.persistent, "what is in memory is on disk");
         effects

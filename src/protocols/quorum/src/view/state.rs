@@ -7,7 +7,7 @@ use model::view::{Row, RowGroup, RowValue, StoreEntry, StoredVersion};
 use model::words::{describe_outcome, join_with_and};
 use sim::ProcessId;
 
-use crate::server::{PendingRequest, ResponseSlot};
+use crate::server::{ExpectedResponse, PendingRequest};
 use crate::{DiskState, Message, Quorum, RequestKind, Server, Versions, words};
 
 /// The maximum number of keys, hints or requests in a list.
@@ -37,11 +37,11 @@ pub(super) fn pending(quorum: &Quorum, server: &Server) -> RowGroup {
             }
             RequestKind::Get(_) => format!("read {}", request.key),
         };
-        let slot = |slot: &ResponseSlot| match slot.answered_by {
+        let slot = |slot: &ExpectedResponse| match slot.answered_by {
             Some(by) => format!("{} answered", quorum.process_names.of(by)),
             None => format!("{} silent", quorum.process_names.of(slot.last_server_asked)),
         };
-        let slots: Vec<String> = request.response_slots.iter().map(slot).collect();
+        let slots: Vec<String> = request.expected_responses.iter().map(slot).collect();
         format!("{what} for {client}: {}", slots.join(", "))
     };
     let rows = vec![text("coordinates", short_list(server.volatile.pending_requests.values().map(request)))];

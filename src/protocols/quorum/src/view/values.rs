@@ -8,7 +8,7 @@ use sim::{OpId, ProcessId, World};
 use super::disk;
 use crate::request::RequestKind;
 use crate::version::{Version, VersionClock};
-use crate::{Member, Note, Quorum, words};
+use crate::{Note, Quorum, QuorumProcess, words};
 
 impl ReplicatedValues<Self> for Quorum {
     fn stored_versions(&self, state: ServerState<'_, Self>, key: &str) -> Vec<StoredVersion> {
@@ -38,7 +38,7 @@ impl ReplicatedValues<Self> for Quorum {
         self.ring().is_replica(key, id)
     }
 
-    fn pending_responses(&self, process: &Member, op: OpId) -> Vec<QuorumResponse> {
+    fn pending_responses(&self, process: &QuorumProcess, op: OpId) -> Vec<QuorumResponse> {
         let request = process.as_server().and_then(|server| server.volatile.pending_requests.get(&op));
         request.map(|request| self.responses(request.responders(), &request.kind)).unwrap_or_default()
     }

@@ -13,7 +13,7 @@ use model::op::{Op, ReadMode};
 use model::state_machine::{Deduplication, KvStateMachine};
 use sim::{Monitor, OpId, ProcessId, Time};
 
-use crate::Member;
+use crate::RaftProcess;
 use crate::log::{Command, Log, LogPosition};
 use crate::server::Server;
 
@@ -88,14 +88,20 @@ impl InvariantChecker {
     }
 }
 
-impl Monitor<Member> for InvariantChecker {
+impl Monitor<RaftProcess> for InvariantChecker {
     type Violation = Violation;
 
-    fn observe(&mut self, _at: Time, who: ProcessId, processes: &[Option<Member>], violations: &mut Vec<Violation>) {
+    fn observe(
+        &mut self,
+        _at: Time,
+        who: ProcessId,
+        processes: &[Option<RaftProcess>],
+        violations: &mut Vec<Violation>,
+    ) {
         match &processes[who.index()] {
-            Some(Member::Client(client)) => self.record_read_start(who, client),
-            Some(Member::Server(server)) if self.is_unchanged(server) => {}
-            Some(Member::Server(server)) => self.check(server, processes, violations),
+            Some(RaftProcess::Client(client)) => self.record_read_start(who, client),
+            Some(RaftProcess::Server(server)) if self.is_unchanged(server) => {}
+            Some(RaftProcess::Server(server)) => self.check(server, processes, violations),
             None => self.on_crash(who),
         }
     }
@@ -128,7 +134,7 @@ impl InvariantChecker {
             && memory.reads_served_this_step.is_empty()
     }
 
-    fn check(&mut self, server: &Server, processes: &[Option<Member>], violations: &mut Vec<Violation>) {
+    fn check(&mut self, server: &Server, processes: &[Option<RaftProcess>], violations: &mut Vec<Violation>) {
         let mut found = Vec::new();
         self.check_vote(server, &mut found);
         self.check_leadership(server, &mut found);
@@ -249,7 +255,7 @@ impl InvariantChecker {
 impl InvariantChecker {
     /// State machine safety: "if a server has applied a log entry at a given index to its state machine, no
     /// other server will ever apply a different log entry for the same index" (§5.4.3).
-    fn check_applied(&mut self, server: &Server, processes: &[Option<Member>], found: &mut Vec<Violation>) {
+    fn check_applied(&mut self, server: &Server, processes: &[Option<RaftProcess>], found: &mut Vec<Violation>) {
         let (who, log, applied) = (server.id(), &server.persistent.log, server.volatile.last_applied);
         let from = self.seen[who.index()].applied;
         if applied <= from {
@@ -310,14 +316,14 @@ impl InvariantChecker {
         &self,
         committed: &Committed,
         index: u64,
-        processes: &[Option<Member>],
+        processes: &[Option<RaftProcess>],
         found: &mut Vec<Violation>,
     ) {
         // Only a leader that is deposed and does not know it commits beside a leader of a higher term.
         if self.leaders.last().is_none_or(|(term, _)| *term <= committed.in_term) {
             return;
         }
-        for leader in processes.iter().flatten().filter_map(Member::server) {
+        for leader in processes.iter().flatten().filter_map(RaftProcess::server) {
             let higher = leader.is_leader() && leader.persistent.term > committed.in_term;
             if higher && !holds(&leader.persistent.log, index, committed) {
                 found.push(completeness(leader, index, committed));

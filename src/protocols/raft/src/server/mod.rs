@@ -29,7 +29,7 @@ use crate::log::{Command, Entry};
 use crate::membership::{ConfigurationEntry, ConfigurationHistory, Membership};
 use crate::message::Message;
 use crate::note::Note;
-use crate::{Ctx, Member, RaftConfig, Timer};
+use crate::{Ctx, RaftConfig, RaftProcess, Timer};
 
 pub use state::Role;
 pub(crate) use state::{
@@ -78,7 +78,7 @@ impl Server {
     }
 }
 
-impl RoleHandler<Member> for Server {
+impl RoleHandler<RaftProcess> for Server {
     /// Servers start as followers (§5.2). Before a crash, the server may have backed a leader's lease and has forgotten
     /// when (thesis §6.4.1), so it refuses votes as if it had just heard from a leader.
     fn start(&mut self, ctx: &mut Ctx<'_>) {

@@ -8,7 +8,7 @@ use model::system::System;
 use model::testing::{A, B, C, action_at, ms, random_outages, scenario, seeds};
 use sim::{Action, Target};
 
-use crate::{Member, Raft, RaftConfig};
+use crate::{Raft, RaftConfig, RaftProcess};
 
 /// Returns whether the `3 of 5` after a word is a majority.
 fn is_majority_after(word: &str, text: &str) -> Option<bool> {
@@ -41,7 +41,7 @@ fn the_members_are_the_leaders_and_every_count_supports_its_sentence() {
             let text = run.paced_headline_at(ms(at), 1).map(|it| it.text).unwrap_or_default();
             assert_ne!(is_majority_after(" only ", &text), Some(true), "seed {seed}: {text}");
             assert_ne!(is_majority_after(" has ", &text), Some(false), "seed {seed}: {text}");
-            let servers = run.timeline().world().processes().iter().flatten().filter_map(Member::server);
+            let servers = run.timeline().world().processes().iter().flatten().filter_map(RaftProcess::server);
             if let Some(leader) = servers.filter(|it| it.is_leader()).max_by_key(|it| it.persistent.term) {
                 let (own, shown) = (leader.membership(), run.overview().memberships.last().unwrap().1);
                 assert_eq!(

@@ -16,7 +16,7 @@ const CLIENT: ProcessId = ProcessId(9);
 /// A cluster whose messages wait until the test delivers them.
 struct Cluster {
     raft: Raft,
-    members: Vec<Option<Member>>,
+    members: Vec<Option<RaftProcess>>,
     disks: Vec<PersistentState>,
     waiting: VecDeque<(ProcessId, ProcessId, Message)>,
     monitor: InvariantChecker,
@@ -42,7 +42,7 @@ impl Cluster {
         cluster
     }
 
-    fn step(&mut self, who: ProcessId, input: impl FnOnce(&mut Member, &mut Context<'_, Member>)) {
+    fn step(&mut self, who: ProcessId, input: impl FnOnce(&mut RaftProcess, &mut Context<'_, RaftProcess>)) {
         self.steps += 1;
         let member = self.members[who.index()].as_mut().unwrap();
         for effect in testing::step(member, who, Time(self.steps), input) {
@@ -94,16 +94,16 @@ impl Cluster {
 
     fn restart(&mut self, who: ProcessId) {
         self.members[who.index()] = Some(self.raft.boot(who, &self.disks[who.index()]));
-        self.step(who, Member::start);
+        self.step(who, RaftProcess::start);
     }
 
     fn leads(&self, who: ProcessId) -> bool {
-        self.members[who.index()].as_ref().and_then(Member::server).unwrap().is_leader()
+        self.members[who.index()].as_ref().and_then(RaftProcess::server).unwrap().is_leader()
     }
 
     /// Reaches into a server's memory.
     fn tamper(&mut self, who: ProcessId, change: impl FnOnce(&mut Server)) {
-        let Some(Member::Server(server)) = &mut self.members[who.index()] else { panic!("it runs") };
+        let Some(RaftProcess::Server(server)) = &mut self.members[who.index()] else { panic!("it runs") };
         change(server);
         self.observe(who);
     }
@@ -256,7 +256,7 @@ fn a_commit_index_that_falls_is_detected_unless_a_crash_took_it() {
     let mut cluster = Cluster::new(1, BrokenRaftRules::default());
     cluster.times_out(A, 1);
     assert!(cluster.leads(A));
-    let commit = cluster.members[0].as_ref().and_then(Member::server).unwrap().volatile.commit_index;
+    let commit = cluster.members[0].as_ref().and_then(RaftProcess::server).unwrap().volatile.commit_index;
     assert_eq!(commit, 2, "it is alone and commits at once");
     cluster.crash(A);
     cluster.restart(A);

@@ -29,12 +29,12 @@ use crate::server::FollowerProgress;
 const CLIENT: ProcessId = ProcessId(99);
 const OTHER: ProcessId = ProcessId(98);
 
-type MemberEffect = sim::EffectOf<Member>;
+type MemberEffect = sim::EffectOf<RaftProcess>;
 
 /// A server, with its disk kept as the kernel would. It is A unless said otherwise.
 struct Bench {
     id: ProcessId,
-    member: Member,
+    member: RaftProcess,
     servers: u8,
     config: Arc<RaftConfig>,
     disk: PersistentState,
@@ -54,7 +54,7 @@ impl Bench {
     fn with_id(id: ProcessId, servers: u8, config: Arc<RaftConfig>, disk: PersistentState) -> Self {
         let member = boot(id, servers, &config, &disk);
         let mut bench = Self { id, member, servers, config, disk, unsynced: Vec::new(), now: Time::ZERO };
-        bench.step(Member::start);
+        bench.step(RaftProcess::start);
         bench
     }
 
@@ -91,11 +91,11 @@ impl Bench {
         self.now += Span::from_millis(ms);
     }
 
-    fn step(&mut self, input: impl FnOnce(&mut Member, &mut Ctx<'_>)) -> Vec<MemberEffect> {
+    fn step(&mut self, input: impl FnOnce(&mut RaftProcess, &mut Ctx<'_>)) -> Vec<MemberEffect> {
         self.now += Span(1);
         let effects = testing::step(&mut self.member, self.id, self.now, input);
         let honest = !self.config.broken_rules.ack_before_fsync;
-        testing::apply_disk_writes::<Member>(&effects, &mut self.disk, &mut self.unsynced, honest);
+        testing::apply_disk_writes::<RaftProcess>(&effects, &mut self.disk, &mut self.unsynced, honest);
         let kept = self.member.server().is_none_or(|server| !honest || server.persistent == self.disk);
         assert!(kept || self.config.broken_rules.skip_persisting_vote, "the disk holds what memory holds");
         effects
@@ -124,7 +124,7 @@ impl Bench {
     fn crash_and_restart(&mut self) {
         self.unsynced.clear();
         self.member = boot(self.id, self.servers, &self.config, &self.disk);
-        self.step(Member::start);
+        self.step(RaftProcess::start);
     }
 
     fn server(&self) -> &Server {
@@ -192,8 +192,8 @@ impl Bench {
     }
 }
 
-fn boot(id: ProcessId, servers: u8, config: &Arc<RaftConfig>, disk: &PersistentState) -> Member {
-    Member::Server(Box::new(Server::new(id, servers, Arc::clone(config), disk.clone())))
+fn boot(id: ProcessId, servers: u8, config: &Arc<RaftConfig>, disk: &PersistentState) -> RaftProcess {
+    RaftProcess::Server(Box::new(Server::new(id, servers, Arc::clone(config), disk.clone())))
 }
 
 fn stored(term: u64, log: &[u64]) -> PersistentState {

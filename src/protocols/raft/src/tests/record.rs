@@ -323,7 +323,7 @@ fn a_store_shows_what_is_applied_and_what_would_be() {
         for nth in 1..200 {
             run.seek(Time(nth * 57_000));
             for node in run.view().nodes {
-                let Some(server) = run.timeline().world().process(node.id).and_then(crate::Member::server) else {
+                let Some(server) = run.timeline().world().process(node.id).and_then(crate::RaftProcess::server) else {
                     assert!(node.kv_entries.is_empty() && node.peer_progress.is_empty(), "memory is lost in a crash");
                     continue;
                 };

@@ -144,8 +144,8 @@ fn notes() -> Vec<Note> {
 
 #[test]
 fn every_note_is_described() {
-    for said in notes() {
-        reads(&Raft::describe_note(&names(), A, &said));
+    for example in notes() {
+        reads(&Raft::describe_note(&names(), A, &example));
     }
     let refuses = Note::RefusesAdminRequest {
         command: Admin::AddVoter(C),
@@ -186,15 +186,15 @@ fn every_message_is_described_and_has_a_kind() {
         Message::NotLeader { id: id(), leader: None },
     ];
     messages.extend(answers.map(|answer| Message::AppendResponse { term, result: answer, heartbeat_round: round }));
-    for said in &messages {
-        reads(&Raft::describe_message(&names(), said));
-        reads(<Raft as Protocol>::kind(said));
+    for example in &messages {
+        reads(&Raft::describe_message(&names(), example));
+        reads(<Raft as Protocol>::kind(example));
     }
 }
 
 #[test]
 fn every_timer_is_described() {
-    for said in [
+    for example in [
         Timer::Election,
         Timer::Heartbeat,
         Timer::LeaderTransferTimeout,
@@ -203,8 +203,8 @@ fn every_timer_is_described() {
         Timer::ClientRetry,
         Timer::ClientOpTimeout,
     ] {
-        reads(&Raft::describe_timer(&names(), A, said, Span::from_millis(150)));
-        reads(Raft::timer_name(said));
+        reads(&Raft::describe_timer(&names(), A, example, Span::from_millis(150)));
+        reads(Raft::timer_name(example));
     }
 }
 
@@ -222,12 +222,12 @@ fn every_property_has_its_description() {
         missing_entry: at(2, 7),
         commit_index_at_start: 8,
     };
-    for said in [
+    for example in [
         Violation::VotedTwice { server: A, term: 3, first: B, second: C },
         Violation::CommitIndexDecreased { server: A, from: 7, to: 5 },
         Violation::NotAppliedExactlyOnce { server: A, applied_index: 7, applied_ops: 3, distinct_ops: 2 },
         stale,
     ] {
-        reads(&Raft::describe_violation(&names(), &said));
+        reads(&Raft::describe_violation(&names(), &example));
     }
 }

@@ -11,13 +11,13 @@ use model::words::{count_with_noun, describe_outcome, join_with_and};
 use sim::{OpId, ProcessId};
 
 use crate::server::{FollowerProgress, LeaderState, ReplicationState, Role, Server};
-use crate::{AppendResult, Command, Entry, Log, Member, Membership, Message, PersistentState, Raft};
+use crate::{AppendResult, Command, Entry, Log, Membership, Message, PersistentState, Raft, RaftProcess};
 
 /// A server's persistent state and its commit index.
 pub(super) fn disk(state: ServerState<'_, Raft>) -> (&PersistentState, u64) {
     match state {
-        ServerState::Up(Member::Server(server)) => (&server.persistent, server.volatile.commit_index),
-        ServerState::Up(Member::Client(_)) => unreachable!("only servers have a log"),
+        ServerState::Up(RaftProcess::Server(server)) => (&server.persistent, server.volatile.commit_index),
+        ServerState::Up(RaftProcess::Client(_)) => unreachable!("only servers have a log"),
         ServerState::Down(disk) => (disk, 0),
     }
 }
@@ -49,7 +49,7 @@ pub(super) fn role(server: &Server) -> (ViewRole, &'static str) {
 }
 
 pub(super) fn role_detail(state: ServerState<'_, Raft>) -> Option<RoleDetail> {
-    let ServerState::Up(Member::Server(server)) = state else { return None };
+    let ServerState::Up(RaftProcess::Server(server)) = state else { return None };
     match server.role {
         Role::Follower if server.membership().learners.contains(server.id()) => Some(RoleDetail::Learner),
         Role::PreCandidate { .. } => Some(RoleDetail::PreCandidate),
@@ -59,7 +59,7 @@ pub(super) fn role_detail(state: ServerState<'_, Raft>) -> Option<RoleDetail> {
 
 pub(super) fn election(state: ServerState<'_, Raft>) -> ElectionState {
     let voted_for = disk(state).0.voted_for;
-    let ServerState::Up(Member::Server(server)) = state else {
+    let ServerState::Up(RaftProcess::Server(server)) = state else {
         return ElectionState { voted_for, ..ElectionState::default() };
     };
     let votes = match server.role {

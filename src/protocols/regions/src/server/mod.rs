@@ -24,7 +24,7 @@ use crate::entry::{Entry, EntryId, Vector, covers};
 use crate::key::{DataType, Key, READ_POLICY};
 use crate::message::Message;
 use crate::note::Note;
-use crate::{Ctx, Member, Timer};
+use crate::{Ctx, RegionsProcess, Timer};
 use refill::component;
 
 pub(crate) use state::{ForwardedOp, PeerHeartbeat, ReplyKind, SendProgress, SentReply, VolatileState, WaitingRequest};
@@ -50,7 +50,7 @@ impl Server {
     }
 }
 
-impl RoleHandler<Member> for Server {
+impl RoleHandler<RegionsProcess> for Server {
     /// Assumes that every peer is reachable until it times out.
     fn start(&mut self, ctx: &mut Ctx<'_>) {
         let (received_at, live_peers) = (ctx.clock(), Members::first_n(self.nodes));

@@ -19,12 +19,12 @@ use crate::note::RefusalReason;
 const CLIENT: ProcessId = ProcessId(5);
 const OTHER: ProcessId = ProcessId(6);
 
-type MemberEffect = sim::EffectOf<Member>;
+type MemberEffect = sim::EffectOf<RegionsProcess>;
 
 /// One of five nodes (A and B in the west, the rest in the east), with a simulated disk.
 struct Harness {
     id: ProcessId,
-    member: Member,
+    member: RegionsProcess,
     config: Arc<RegionsConfig>,
     disk: DiskState,
     unsynced: Vec<DiskWrite>,
@@ -37,7 +37,7 @@ impl Harness {
         let disk = DiskState { is_intact_or_rebuilt: true, ..DiskState::default() };
         let member = boot(id, &config, &disk);
         let mut node = Self { id, member, config, disk, unsynced: Vec::new(), now: Time(1_000_000) };
-        node.step(Member::start);
+        node.step(RegionsProcess::start);
         node
     }
 
@@ -50,10 +50,10 @@ impl Harness {
         self.now += sim::Span::from_millis(ms);
     }
 
-    fn step(&mut self, input: impl FnOnce(&mut Member, &mut Ctx<'_>)) -> Vec<MemberEffect> {
+    fn step(&mut self, input: impl FnOnce(&mut RegionsProcess, &mut Ctx<'_>)) -> Vec<MemberEffect> {
         self.now += sim::Span(1);
         let effects = testing::step(&mut self.member, self.id, self.now, input);
-        testing::apply_disk_writes::<Member>(&effects, &mut self.disk, &mut self.unsynced, true);
+        testing::apply_disk_writes::<RegionsProcess>(&effects, &mut self.disk, &mut self.unsynced, true);
         assert_eq!(self.server().persistent, self.disk, "the disk holds what memory holds");
         effects
     }
@@ -88,7 +88,7 @@ impl Harness {
     fn crash_and_restart(&mut self) {
         self.unsynced.clear();
         self.member = boot(self.id, &self.config, &self.disk);
-        self.step(Member::start);
+        self.step(RegionsProcess::start);
     }
 
     fn server(&self) -> &Server {
@@ -109,8 +109,8 @@ fn serving() -> RegionsConfig {
     }
 }
 
-fn boot(id: ProcessId, config: &Arc<RegionsConfig>, disk: &DiskState) -> Member {
-    Member::Server(Box::new(Server::new(id, 5, Arc::clone(config), disk.clone())))
+fn boot(id: ProcessId, config: &Arc<RegionsConfig>, disk: &DiskState) -> RegionsProcess {
+    RegionsProcess::Server(Box::new(Server::new(id, 5, Arc::clone(config), disk.clone())))
 }
 
 fn op(client: ProcessId, seq: u32) -> OpId {

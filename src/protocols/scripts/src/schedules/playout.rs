@@ -15,7 +15,7 @@ use super::network::{self, Sent};
 use super::{LATENCY, START, Target};
 use crate::service::{ANSWER_WITHIN, Request};
 use crate::words::id_of;
-use crate::{Client, Ctx, DiskState, InvariantMonitor, Member, Message, Timer, Violation};
+use crate::{Client, Ctx, DiskState, InvariantMonitor, Message, ScriptsProcess, Timer, Violation};
 
 /// The most messages that the adversary decides on, which keeps a schedule within the limit on actions.
 const MESSAGES_MAX: usize = 400;
@@ -78,7 +78,7 @@ pub(super) struct Playout<'a> {
     target: &'a Target,
     chance: Chance,
     now: Time,
-    processes: Vec<Option<Member>>,
+    processes: Vec<Option<ScriptsProcess>>,
     machines: Vec<Machine>,
     monitor: InvariantMonitor,
     violations: Vec<Violation>,
@@ -154,7 +154,7 @@ impl<'a> Playout<'a> {
     pub(super) fn finish(&mut self) -> bool {
         let deadline = self.now + ANSWER_WITHIN;
         while !self.is_broken() && self.now < deadline {
-            if !self.processes.iter().flatten().filter_map(Member::client).any(Client::is_busy) {
+            if !self.processes.iter().flatten().filter_map(ScriptsProcess::client).any(Client::is_busy) {
                 return true;
             }
             self.advance_to(self.now + SHORT_TIMER);
@@ -352,10 +352,10 @@ impl<'a> Playout<'a> {
 
     fn boot(&mut self, id: ProcessId) {
         self.processes[id.index()] = Some(self.target.protocol.boot(id, &self.machines[id.index()].disk));
-        self.react(id, Member::start);
+        self.react(id, ScriptsProcess::start);
     }
 
-    fn react(&mut self, who: ProcessId, step: impl FnOnce(&mut Member, &mut Ctx<'_>)) {
+    fn react(&mut self, who: ProcessId, step: impl FnOnce(&mut ScriptsProcess, &mut Ctx<'_>)) {
         let (Some(process), machine) = (&mut self.processes[who.index()], &mut self.machines[who.index()]) else {
             return;
         };

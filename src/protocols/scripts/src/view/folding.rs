@@ -108,19 +108,19 @@ pub(super) fn story<H>(drafts: &[Draft<H>]) -> Vec<(u32, String)> {
     let lines_from = |least: Importance| {
         let mut lines: Vec<(u32, String)> = Vec::new();
         let mut previous: Option<&Step> = None;
-        let mut told = Vec::new();
+        let mut seen_patterns = Vec::new();
         for (index, Draft { step, signature, .. }) in (0..).zip(drafts).filter(|(_, it)| it.importance >= least) {
             // A reply belongs to the sentence about the step that sent it.
             let is_reply = previous.is_some_and(|previous| is_answered_by(previous, step));
             let pattern = (step.kind, signature, step.sentence.replace(|letter: char| letter.is_ascii_digit(), ""));
-            let repeats = told.iter().filter(|earlier| **earlier == pattern).count();
+            let repeats = seen_patterns.iter().filter(|earlier| **earlier == pattern).count();
             if repeats >= REPEATS_TOLD && !step.is_violation && !is_reply {
-                if let Some((_, line)) = lines.last_mut().filter(|_| told.last() == Some(&pattern)) {
+                if let Some((_, line)) = lines.last_mut().filter(|_| seen_patterns.last() == Some(&pattern)) {
                     *line = [line.trim_end_matches(AND_SO_ON), AND_SO_ON].concat();
                 }
                 continue;
             }
-            told.push(pattern);
+            seen_patterns.push(pattern);
             match lines.last_mut() {
                 Some((_, line)) if is_reply && !step.is_violation => *line = [line, " ", &step.sentence].concat(),
                 // A query that changed nothing needs no sentence besides its wrong answer.

@@ -11,7 +11,7 @@ use sim::{Event, EventKind, OpId, ProcessId, Span, Time};
 use super::{Recent, label};
 use crate::message::RequestId;
 use crate::server::service::WaitingFor;
-use crate::{App, Member, Message, Note, Timer};
+use crate::{App, AppProcess, Message, Note, Timer};
 
 /// One attempt that has had no answer yet.
 #[derive(Clone, Copy)]
@@ -122,7 +122,7 @@ impl Waits<'_> {
     fn countdown(&self, wait: Wait) -> Option<Label> {
         let (app, world) = (self.recent.app, self.recent.timeline.world());
         let retry_in = |left: Span| vec![format!("retry in {}", format_span(Span(left.0.next_multiple_of(1_000))))];
-        let Member::Service(service) = world.process(wait.process)? else {
+        let AppProcess::Service(service) = world.process(wait.process)? else {
             let timer = world.timer(wait.process, Timer::Retry);
             return Some(timer.map_or_else(|| label(&["waiting"]), |timer| retry_in(timer.due.since(world.now()))));
         };

@@ -7,7 +7,7 @@ use sim::{EventId, EventKind, Time};
 
 use super::{Recent, label, op_words};
 use crate::disk::{DiskState, Row};
-use crate::{Member, NodeRole, Note};
+use crate::{AppProcess, NodeRole, Note};
 
 /// The number of rows before a write that are searched for its first copy.
 const EARLIER_ROWS_MAX: usize = 256;
@@ -15,7 +15,7 @@ const EARLIER_ROWS_MAX: usize = 256;
 pub(super) fn add_to(view: &mut TraceView, recent: &Recent<'_>) {
     let (process, world) = (recent.app.database_id(), recent.timeline.world());
     let disk = match world.process(process) {
-        Some(Member::Database(database)) => &database.disk,
+        Some(AppProcess::Database(database)) => &database.disk,
         _ => world.disk(process),
     };
     let (mut events, mut rows) = (Vec::new(), Vec::new());

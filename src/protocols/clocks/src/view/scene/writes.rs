@@ -9,7 +9,7 @@ use sim::{EventKind, ProcessId, Time, Timeline};
 use super::Event;
 use super::causality::delivery_behind;
 use crate::stamp::NO_TIME;
-use crate::{Clocks, Member, MessageBody, Note, Stamp, Version};
+use crate::{Clocks, ClocksProcess, MessageBody, Note, Stamp, Version};
 
 /// A write with the event that accepted it.
 pub(super) struct Write<'a> {
@@ -47,7 +47,8 @@ pub(super) fn written_value(version: &Version) -> WrittenValue {
 impl<'a> KeyHistory<'a> {
     pub(super) fn of(timeline: &'a Timeline<Clocks>, events: &[&'a Event]) -> Self {
         let (world, replicas) = (timeline.world(), (0..timeline.protocol().replica_count).map(ProcessId));
-        let store = |id| &world.process(id).and_then(Member::replica).map_or(world.disk(id), |it| &it.disk).store;
+        let store =
+            |id| &world.process(id).and_then(ClocksProcess::replica).map_or(world.disk(id), |it| &it.disk).store;
         let written = events.iter().rev().find_map(|event| match &event.kind {
             EventKind::Noted(Note::WriteAccepted { version, .. }) => Some(&*version.key),
             _ => None,

@@ -11,7 +11,7 @@ use super::{account_state, harm};
 use crate::config::RETRY_INTERVAL;
 use crate::current_state::current_monitor;
 use crate::invariants::Transfer;
-use crate::{Account, Authority, Commit, LocalState, Member, Message, Method, Note, Payment};
+use crate::{Account, Authority, Commit, CommitProcess, LocalState, Message, Method, Note, Payment};
 
 /// The most events that are searched for a transfer, and then read.
 const EVENTS_MAX: usize = 30_000;
@@ -93,7 +93,10 @@ pub(super) fn sequence(system: &Commit, names: &Names, timeline: &Timeline<Commi
     events.take(EVENTS_MAX).for_each(|event| builder.read(event, begin.at));
     if let Some(transfer) = transfers().find(|transfer| transfer.payment == payment) {
         let is_queued = system.cluster.databases().map(|id| {
-            world.process(id).and_then(Member::database).is_some_and(|it| it.waiting.iter().any(|it| it.0 == payment))
+            world
+                .process(id)
+                .and_then(CommitProcess::database)
+                .is_some_and(|it| it.waiting.iter().any(|it| it.0 == payment))
         });
         builder.conclude(transfer, is_queued, timeline.now());
     }

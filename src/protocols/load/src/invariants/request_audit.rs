@@ -8,7 +8,7 @@ use super::meters::Meters;
 use crate::client::{Client, RequestEvent, RequestStats};
 
 #[derive(Clone, Debug, Default)]
-pub(super) struct Ledger {
+pub(super) struct RequestAudit {
     /// The stopwatch start of each request in flight.
     open: LiteMap<u32, Time>,
     /// The sum of those start times, in µs.
@@ -21,7 +21,7 @@ pub(super) struct Ledger {
     integral: u64,
 }
 
-impl Ledger {
+impl RequestAudit {
     /// Records and checks one step of the client.
     pub(super) fn observe(
         &mut self,
