@@ -20,6 +20,11 @@ pub const QUEUED_REQUESTS_MAX: usize = 16;
 /// The keys of generated operations: the first client uses `x`, the second `y`, and so on.
 pub const GENERATED_OP_KEYS: [&str; 9] = ["x", "y", "z", "u", "v", "w", "p", "q", "r"];
 
+/// Returns the number of a valid scenario's clients, in the type of process ids.
+pub fn count(clients: &[ClientConfig]) -> u8 {
+    u8::try_from(clients.len()).expect("a scenario has few clients")
+}
+
 /// Returns whether two processes are linked in the usual topology. The nodes have the first ids and are fully
 /// connected. A client is linked only to those of the first `asked` nodes that it is near.
 pub fn are_linked(clients: &[ClientConfig], nodes: u8, asked: u8, a: ProcessId, b: ProcessId) -> bool {

@@ -1,5 +1,7 @@
 //! One [`sim::Process`] type for a cluster whose processes play different roles.
 
+use core::cmp::Reverse;
+
 use sim::{Context, Process, ProcessId};
 
 use crate::op::{Admin, Op};
@@ -29,6 +31,15 @@ pub trait RoleHandler<P: Process> {
     fn bytes(&self) -> usize {
         size_of_val(self)
     }
+}
+
+/// Returns the process at zero-based `rank`, ordered by descending score and then by id. It resolves roles such as
+/// `leader`, where the score is the term.
+pub fn find_by_rank(scores: &[(ProcessId, u64)], rank: usize) -> Option<ProcessId> {
+    // Counting keeps the standard library's sort out of the page's WASM.
+    let sort_key = |&(id, score): &(ProcessId, u64)| (Reverse(score), id);
+    let rank_of = |entry| scores.iter().filter(|other| sort_key(other) < sort_key(entry)).count();
+    scores.iter().find(|entry| rank_of(entry) == rank).map(|(id, _)| *id)
 }
 
 /// Implements [`sim::Process`] for an enum whose variants each hold a boxed [`RoleHandler`]:

@@ -142,7 +142,7 @@ impl Protocol for App {
     ];
 
     fn population(&self) -> u8 {
-        self.node_count + u8::try_from(self.clients.len()).expect("a scenario has few clients")
+        self.node_count + model::client::count(&self.clients)
     }
 
     fn boot(&self, id: ProcessId, disk: &DiskState) -> AppProcess {

@@ -98,7 +98,7 @@ impl Protocol for Backup {
     const TIMERS: &[(&str, Timer)] = &Timer::NAMED;
 
     fn population(&self) -> u8 {
-        self.node_count + u8::try_from(self.clients.len()).expect("a scenario has few clients")
+        self.node_count + model::client::count(&self.clients)
     }
 
     /// Every node starts out knowing the first primary, with all servers in sync.
@@ -139,11 +139,9 @@ impl Protocol for Backup {
         let nth = usize::from(nth);
         match role {
             "primary" => {
-                let primaries: Vec<&Server> = servers.filter(|server| server.is_primary()).collect();
-                // Rank by descending epoch, then by ascending id.
-                let rank = |server: &Server| (core::cmp::Reverse(server.persistent.epoch.number), server.id());
-                let before = |server: &Server| primaries.iter().filter(|other| rank(other) < rank(server)).count();
-                primaries.iter().find(|server| before(server) == nth).map(|server| server.id())
+                let primaries = servers.filter(|server| server.is_primary());
+                let epochs: Vec<_> = primaries.map(|server| (server.id(), server.persistent.epoch.number)).collect();
+                model::process::find_by_rank(&epochs, nth)
             }
             "backup" => servers.filter(|server| !server.is_primary()).nth(nth).map(Server::id),
             "monitor" => {

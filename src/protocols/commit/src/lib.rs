@@ -147,7 +147,7 @@ impl Protocol for Commit {
     ];
 
     fn population(&self) -> u8 {
-        self.cluster.node_count() + u8::try_from(self.cluster.clients.len()).expect("a scenario has few clients")
+        self.cluster.node_count() + model::client::count(&self.cluster.clients)
     }
 
     fn boot(&self, id: ProcessId, disk: &DiskState) -> CommitProcess {

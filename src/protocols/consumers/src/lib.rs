@@ -127,7 +127,7 @@ impl Protocol for Consumers {
     const TIMERS: &[(&str, Timer)] = &Timer::NAMED;
 
     fn population(&self) -> u8 {
-        self.layout.node_count() + u8::try_from(self.clients.len()).expect("a scenario has few clients")
+        self.layout.node_count() + model::client::count(&self.clients)
     }
 
     fn disk(&self, id: ProcessId) -> DiskState {

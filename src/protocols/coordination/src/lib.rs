@@ -143,7 +143,7 @@ impl Protocol for Coordination {
     ];
 
     fn population(&self) -> u8 {
-        self.layout.non_client_count() + u8::try_from(self.clients.len()).expect("a scenario has few clients")
+        self.layout.non_client_count() + model::client::count(&self.clients)
     }
 
     fn boot(&self, id: ProcessId, disk: &DiskState) -> CoordinationProcess {

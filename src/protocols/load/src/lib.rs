@@ -121,7 +121,7 @@ impl Protocol for Load {
     const TIMERS: &[(&str, Timer)] = &Timer::NAMED;
 
     fn population(&self) -> u8 {
-        self.node_count + u8::try_from(self.clients.len()).expect("a scenario has few clients")
+        self.node_count + model::client::count(&self.clients)
     }
 
     /// Every node starts with its data.

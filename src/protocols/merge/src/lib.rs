@@ -93,7 +93,7 @@ impl Protocol for Merge {
     const TIMERS: &[(&str, Timer)] = &Timer::NAMED;
 
     fn population(&self) -> u8 {
-        self.replica_count() + u8::try_from(self.clients.len()).expect("a scenario has few clients")
+        self.replica_count() + model::client::count(&self.clients)
     }
 
     fn boot(&self, id: ProcessId, disk: &ReplicaDisk) -> MergeProcess {

@@ -110,7 +110,7 @@ impl Protocol for Programs {
     const TIMERS: &[(&str, Timer)] = &Timer::NAMED;
 
     fn population(&self) -> u8 {
-        self.nodes + u8::try_from(self.clients.len()).expect("a scenario has few clients")
+        self.nodes + model::client::count(&self.clients)
     }
 
     fn disk(&self, id: ProcessId) -> DurableState {

@@ -95,7 +95,7 @@ impl Protocol for Quorum {
     const TIMERS: &[(&str, Timer)] = &Timer::NAMED;
 
     fn population(&self) -> u8 {
-        self.server_count + u8::try_from(self.clients.len()).expect("a scenario has few clients")
+        self.server_count + model::client::count(&self.clients)
     }
 
     fn boot(&self, id: ProcessId, disk: &DiskState) -> QuorumProcess {

@@ -84,7 +84,7 @@ impl Protocol for Raft {
     const TIMERS: &[(&str, Timer)] = &Timer::NAMED;
 
     fn population(&self) -> u8 {
-        self.server_count + u8::try_from(self.clients.len()).expect("a scenario has few clients")
+        self.server_count + model::client::count(&self.clients)
     }
 
     /// The initial disk from the scenario: a term, a vote and no-op entries.
@@ -121,11 +121,9 @@ impl Protocol for Raft {
         let nth = usize::from(nth);
         match role {
             "leader" => {
-                let leaders: Vec<&Server> = servers.filter(|server| server.is_leader()).collect();
-                // The nth has n leaders before it, of a higher term or of the same term with a smaller id.
-                let rank = |server: &Server| (core::cmp::Reverse(server.persistent.term), server.id());
-                let before = |server: &Server| leaders.iter().filter(|other| rank(other) < rank(server)).count();
-                leaders.iter().find(|server| before(server) == nth).map(|server| server.id())
+                let leaders = servers.filter(|server| server.is_leader());
+                let terms: Vec<_> = leaders.map(|server| (server.id(), server.persistent.term)).collect();
+                model::process::find_by_rank(&terms, nth)
             }
             "follower" => servers.filter(|server| matches!(server.role, Role::Follower)).nth(nth).map(Server::id),
             "candidate" => {
