@@ -21,7 +21,7 @@ model::settings_table! {
         pub use_idempotency_keys: bool = true => {
             key: "idempotency_keys", kind: Switch, in_file: Always,
             heading: "Requests", label: "Idempotency keys",
-            help: "An operation carries a key, the same however often it is sent, and the database does it once.",
+            help: "Every retry of an operation carries the same key, so the database applies it once.",
         }
         pub connection_pool_size: u32 = 4 => {
             key: "pool", kind: Number(1, POOL_SIZE_MAX),
@@ -94,7 +94,7 @@ model::settings_table! {
         pub timeout: Span = Self::DEFAULT_TIMEOUT => {
             kind: Period,
             label: " is waited for",
-            help: "How long an answer of this machine is waited for.",
+            help: "How long a caller waits for this machine's answer.",
         }
     }
 
@@ -138,8 +138,8 @@ model::settings_table! {
         pub ack_before_commit: bool = false => {
             kind: Switch,
             label: "Answer before the commit",
-            help: "A service answers as soon as it has sent a write to the database: what is lost then \
-                   was acknowledged.",
+            help: "A service answers as soon as it has sent a write to the database, so an acknowledged \
+                   write can be lost.",
         }
         pub volatile_dedup_keys: bool = false => {
             key: "forget_keys_on_restart", kind: Switch,
@@ -149,24 +149,23 @@ model::settings_table! {
         pub new_dedup_key_per_try: bool = false => {
             key: "new_key_for_each_try", kind: Switch,
             label: "A new key for each try",
-            help: "A browser makes a new idempotency key each time that it sends an operation: nobody knows \
-                   a retry again.",
+            help: "A browser generates a new idempotency key for every attempt, so retries aren't recognised.",
         }
         pub report_timeout_as_failure: bool = false => {
             key: "fail_on_timeout", kind: Switch,
             label: "Call a timeout a failure",
-            help: "A service that has no answer from the database says that the operation failed: it may be \
-                   done after all.",
+            help: "A service reports a database timeout as a failure, although the operation may have succeeded.",
         }
         pub accept_mismatched_results: bool = false => {
             key: "mix_answers", kind: Switch,
             label: "Take any answer for one's own",
-            help: "A service takes a late answer for that to the request that has the connection now.",
+            help: "A service passes a late result to whichever request now holds the connection.",
         }
         pub requests_share_state: bool = false => {
             key: "share_request", kind: Switch,
             label: "Share a variable between requests",
-            help: "Each request is sent to the database as the latest one that came: somebody gets another's order.",
+            help: "Each request sends the latest request's operation to the database, so customers get \
+                   the wrong order.",
         }
         pub no_pool_limit: bool = false => {
             kind: Switch,

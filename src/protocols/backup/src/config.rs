@@ -11,15 +11,14 @@ model::settings_table! {
         pub ack_policy: AckPolicy = AckPolicy::AllInSync => {
             key: "ack", kind: choice(&AckPolicy::NAMED), in_file: Always,
             heading: "Replication", label: "Acknowledge when",
-            help: "Who has to have a write before it is acknowledged: the primary alone, one backup too, or all \
-                   backups in sync.",
+            help: "Which servers must store a write before it is acknowledged: the primary, one backup too, or all \
+                   in-sync backups.",
         }
         /// Like MySQL's `rpl_semi_sync_master_timeout`. `None` waits forever.
         pub semi_sync_timeout: Option<Span> = None => {
             key: "degrade_after", kind: OptionalPeriod,
             heading: "Replication", label: "Go on without backups after",
-            help: "A primary that waits for one backup, and to which none has confirmed anything for so long, \
-                   goes on without.",
+            help: "How long a semi-synchronous primary waits for a backup before it turns asynchronous.",
         }
         pub log_shipping_interval: Option<Span> = None => {
             key: "ship_every", kind: OptionalPeriod,
@@ -30,7 +29,7 @@ model::settings_table! {
         pub heartbeat_interval: Span = Span::from_millis(50) => {
             key: "heartbeat", kind: Period, in_file: Always,
             heading: "Time", label: "Heartbeat",
-            help: "How often the primary says that it lives.",
+            help: "How often the primary sends a heartbeat.",
         }
         pub failover_timeout: Span = Span::from_millis(300) => {
             kind: Period, in_file: Always,
@@ -40,12 +39,12 @@ model::settings_table! {
         pub promotion_policy: PromotionPolicy = PromotionPolicy::MostUpToDate => {
             key: "promote", kind: choice(&PromotionPolicy::NAMED),
             heading: "Failover", label: "Promote",
-            help: "Whom the monitor promotes: the one whose log ends last, or the first that answers.",
+            help: "The monitor promotes the server with the most up-to-date log, or the first that answers.",
         }
         pub allow_unclean_failover: bool = false => {
             key: "unclean", kind: Switch,
             heading: "Failover", label: "Promote any backup that answers",
-            help: "The monitor promotes even if nobody that it hears from may have all that was acknowledged.",
+            help: "The monitor may promote a server that could lack acknowledged writes.",
         }
         pub rejoin_policy: RejoinPolicy = RejoinPolicy::TruncateDivergedTail => {
             key: "rejoin", kind: choice(&RejoinPolicy::NAMED),
@@ -127,7 +126,7 @@ model::settings_table! {
         pub promote_stalest_server: bool = false => {
             key: "promote_stale", kind: Switch,
             label: "Promote the stalest",
-            help: "The monitor promotes the server whose log ends first: what only others have is gone.",
+            help: "The monitor promotes the least up-to-date server, so the entries it lacks are lost.",
         }
         pub reuse_epoch_on_failover: bool = false => {
             key: "reuse_epoch", kind: Switch,
@@ -137,12 +136,12 @@ model::settings_table! {
         pub keep_diverged_tail: bool = false => {
             kind: Switch,
             label: "Keep what the primary lacks",
-            help: "A server keeps entries that the primary does not have and appends after them: the logs part.",
+            help: "A server keeps entries that the primary lacks and appends after them, so the logs diverge.",
         }
         pub apply_duplicate_ops: bool = false => {
             key: "apply_retries", kind: Switch,
             label: "Take retries in again",
-            help: "An operation that arrives twice is taken in twice: one append stands there two times.",
+            help: "A retried operation is logged and applied again, so one append shows up twice.",
         }
     }
 }

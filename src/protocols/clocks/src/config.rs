@@ -23,7 +23,7 @@ model::settings_table! {
         pub max_hybrid_clock_lead: Span = Span::from_millis(500) => {
             key: "bound", kind: Duration(SPAN_MAX),
             heading: "Time", label: "Bound of hybrid stamps",
-            help: "How far a hybrid stamp may be ahead of a replica's own clock; what is further ahead is not heeded.",
+            help: "How far a hybrid stamp may be ahead of a replica's own clock; stamps further ahead are ignored.",
         }
         pub resend_interval: Span = Span::from_millis(100) => {
             key: "resend", kind: Period,
@@ -74,13 +74,13 @@ model::settings_table! {
         pub no_merge_on_receive: bool = false => {
             kind: Switch,
             label: "Do not merge what is heard",
-            help: "Nobody takes the stamps of messages into account: what happened later may have the lower stamp.",
+            help: "Processes ignore the stamps they receive, so a later event may have the lower stamp.",
         }
         /// Breaks Lamport's first rule.
         pub no_tick_on_write_or_send: bool = false => {
             key: "no_tick_on_send", kind: Switch,
             label: "Do not count writes and sendings",
-            help: "A clock does not move on with what its process does: two events have the same stamp.",
+            help: "Writes and sends don't advance the clock, so two events get the same stamp.",
         }
         pub clients_drop_timestamps: bool = false => {
             key: "forget_context", kind: Switch,
@@ -95,17 +95,17 @@ model::settings_table! {
         pub share_one_vector_slot: bool = false => {
             key: "one_entry", kind: Switch,
             label: "Vectors with one entry",
-            help: "All count in the same entry: concurrent writes look ordered, and one is lost without a word.",
+            help: "All processes share one entry, so concurrent writes look ordered and one is silently lost.",
         }
         pub drop_concurrent_writes: bool = false => {
             key: "drop_concurrent", kind: Switch,
             label: "Drop concurrent writes",
-            help: "Of two concurrent writes the one that arrives later is dropped, at each replica another.",
+            help: "Each replica drops whichever of two concurrent writes arrives later, so they can differ.",
         }
         pub break_ties_by_arrival: bool = false => {
             key: "tie_by_arrival", kind: Switch,
             label: "Break ties by arrival",
-            help: "Where stamps decide nothing the last arrival is taken: replicas differ for ever.",
+            help: "If stamps don't order two writes, the last to arrive wins, so replicas diverge.",
         }
         pub accept_far_future_stamps: bool = false => {
             key: "ignore_bound", kind: Switch,

@@ -53,7 +53,7 @@ model::settings_table! {
         pub initial_room_count: Option<u32> = None => {
             key: "rooms", kind: OptionalNumber(1, SHARED_MAX as u32),
             heading: "What they share", label: "Rooms in use",
-            help: "The machines are dealt to so many rooms, in turn.",
+            help: "The machines are spread evenly over this many rooms.",
         }
         /// The shared resources, which are the last nodes.
         pub shared_resources: Vec<SharedResource> = Vec::new() => {

@@ -75,7 +75,7 @@ model::settings_table! {
         pub arrivals: ArrivalProcess = ArrivalProcess::Poisson => {
             kind: choice(&ArrivalProcess::NAMED),
             label: "Arrivals",
-            help: "Whether requests come independently of each other, or at equal distances.",
+            help: "Whether requests arrive independently of each other, or evenly spaced.",
         }
         pub response_deadline: Option<Span> = None => {
             key: "deadline", kind: OptionalPeriod,
@@ -89,8 +89,8 @@ model::settings_table! {
         pub closed_loop_users: Option<u32> = None => {
             key: "users", kind: OptionalNumber(1, USERS_MAX),
             label: "Users who wait",
-            help: "So many people each wait for their answer before they ask again, and the rate does not count; \
-                   never: it does.",
+            help: "This many users each wait for an answer before asking again, which overrides the rate; never: \
+                   the rate applies.",
         }
         pub think_time: Span = Span::from_secs(1) => {
             key: "think", kind: Period,
@@ -167,12 +167,12 @@ model::settings_table! {
         pub queue_capacity: u32 = 100 => {
             key: "queue", kind: Number(0, COUNT_MAX), in_file: Always,
             label: "queue",
-            help: "How many requests wait at a node at most. What comes then is refused.",
+            help: "How many requests can wait at a node. Any more are refused.",
         }
         pub queue_order: QueueOrder = QueueOrder::Fifo => {
             key: "order", kind: choice(&QueueOrder::NAMED),
             label: "next",
-            help: "Which of those that wait is next: oldest or newest.",
+            help: "Which queued request is served next: the oldest or newest.",
         }
         /// Excludes calls to the next tier.
         pub service_time: ServiceTime = ServiceTime::Fixed(Span::from_millis(10)) => {
@@ -304,12 +304,12 @@ model::settings_table! {
         pub ignore_queue_bound: bool = false => {
             kind: Switch,
             label: "Ignore the queue's bound",
-            help: "A queue takes in whatever comes: it grows without limit, and so do the waits.",
+            help: "A full queue still accepts requests, so it and the waits grow without limit.",
         }
         pub no_concurrency_limit: bool = false => {
             key: "ignore_concurrency", kind: Switch,
             label: "Ignore concurrency",
-            help: "A node begins to work on whatever comes.",
+            help: "A node starts every request immediately.",
         }
         pub overdraw_retry_budget: bool = false => {
             key: "overdraw_budget", kind: Switch,
@@ -329,7 +329,7 @@ model::settings_table! {
         pub count_ended_requests: bool = false => {
             key: "take_every_answer", kind: Switch,
             label: "Take every answer",
-            help: "Clients take an answer for one that they no longer wait for.",
+            help: "Clients count answers to requests that have already ended.",
         }
         pub route_by_stale_key_map: bool = false => {
             key: "mix_maps", kind: Switch,
@@ -340,12 +340,12 @@ model::settings_table! {
         pub ignore_removal_limit: bool = false => {
             kind: Switch,
             label: "Ignore the removal limit",
-            help: "The health checker removes whoever fails, however few are left.",
+            help: "The health checker removes every failing node, however few are left.",
         }
         pub remove_all_unhealthy: bool = false => {
             key: "trust_checker", kind: Switch,
             label: "Trust the checker",
-            help: "A health checker that reaches nobody removes everybody, instead of doubting itself.",
+            help: "If all checks fail, the health checker removes every node instead of failing open.",
         }
     }
 }

@@ -26,20 +26,19 @@ model::settings_table! {
         pub versioning: Versioning = Versioning::LwwCoordinatorClock => {
             key: "versions", kind: choice(&Versioning::NAMED), in_file: Always,
             heading: "Quorums", label: "Versions",
-            help: "By a clock the last writer wins; by vectors, writes that did not know of each other are \
-                   kept side by side.",
+            help: "With a clock, the last writer wins. With vectors, concurrent writes are kept as siblings.",
         }
         /// Dynamo §5.
         pub read_repair: bool = true => {
             kind: Switch,
             heading: "Repair", label: "Read repair",
-            help: "A read brings the servers up to date that answered with less than others.",
+            help: "A read updates the replicas that returned stale versions.",
         }
         /// Dynamo §4.6.
         pub hinted_handoff: bool = true => {
             key: "hints", kind: Switch,
             heading: "Repair", label: "Hints",
-            help: "What a silent server should have is kept elsewhere, and delivered later.",
+            help: "A write that a replica missed is kept elsewhere and delivered later.",
         }
         /// Dynamo §4.6. The fallback counts towards the quorum.
         pub sloppy_quorum: bool = false => {
@@ -61,7 +60,7 @@ model::settings_table! {
         pub replica_timeout: Span = Span::from_millis(100) => {
             key: "patience", kind: Period,
             heading: "Time", label: "Patience",
-            help: "How long a coordinator waits for a server before it does without.",
+            help: "How long a coordinator waits for a server's response.",
         }
         pub broken_rules: BrokenQuorumRules = BrokenQuorumRules::default() => {
             key: "rules", kind: Table,
@@ -96,7 +95,7 @@ model::settings_table! {
         pub ack_after_one_copy: bool = false => {
             key: "ack_before_w", kind: Switch,
             label: "Acknowledge before W have it",
-            help: "One copy is enough to acknowledge a write: what is lost with it was promised.",
+            help: "One copy is enough to acknowledge a write, so losing that copy loses the write.",
         }
         pub read_from_one_replica: bool = false => {
             key: "answer_before_r", kind: Switch,
@@ -106,7 +105,7 @@ model::settings_table! {
         pub drop_siblings: bool = false => {
             kind: Switch,
             label: "Drop siblings",
-            help: "Of writes that did not know of each other the one that comes last is kept: the others are lost.",
+            help: "Only the last of several concurrent writes to arrive is kept, so the others are lost.",
         }
         pub keep_ancestor_versions: bool = false => {
             key: "keep_overwritten", kind: Switch,

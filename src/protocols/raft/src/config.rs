@@ -35,7 +35,7 @@ model::settings_table! {
         pub heartbeat_interval: Span = Span::from_millis(50) => {
             key: "heartbeat", kind: Period, in_file: Always,
             heading: "Time", label: "Heartbeat",
-            help: "How often a leader says that it lives.",
+            help: "How often a leader sends a heartbeat.",
         }
         pub broken_rules: BrokenRaftRules = BrokenRaftRules::default() => {
             key: "rules", kind: Table,
@@ -57,7 +57,7 @@ model::settings_table! {
         pub no_op_on_election: bool = true => {
             key: "no_op", kind: Switch,
             heading: "What the thesis adds", label: "No-op at the start of a term",
-            help: "A new leader takes in an entry that holds nothing, so that it can commit what came before.",
+            help: "A new leader appends an empty entry, so that it can commit earlier ones.",
         }
         /// Applies to reads that don't specify a mode.
         pub default_read_mode: ReadMode = ReadMode::Log => {
@@ -165,13 +165,13 @@ model::settings_table! {
         pub half_counts_as_quorum: bool = false => {
             key: "quorum_of_half", kind: Switch,
             label: "Half is enough",
-            help: "Half of the servers elect and commit: two halves that have nobody in common do so apart.",
+            help: "Half of the servers can elect and commit, so two disjoint halves do so independently.",
         }
         /// Breaks Figure 2: "updated on stable storage before responding to RPCs".
         pub ack_before_fsync: bool = false => {
             kind: Switch,
             label: "Answer before fsync",
-            help: "Servers answer before what they answer for is on disk: a crash takes back what they have promised.",
+            help: "Servers answer before their writes are on disk, so a crash can undo what they promised.",
         }
         /// Breaks the 2015 correction to thesis §4.1, on single-server changes.
         pub reconfig_before_term_commit: bool = false => {
@@ -191,7 +191,7 @@ model::settings_table! {
         pub apply_duplicate_ops: bool = false => {
             key: "apply_retries", kind: Switch,
             label: "Apply retries again",
-            help: "An operation that arrives twice is applied twice: one append stands there two times.",
+            help: "A retried operation is applied again, so one append shows up twice.",
         }
         /// Breaks §5.2.
         pub same_election_timeouts: bool = false => {

@@ -71,13 +71,13 @@ model::settings_table! {
         pub heartbeat_interval: Span = Span::from_millis(100) => {
             key: "beat", kind: Period,
             heading: "Time", label: "Beat",
-            help: "How often each node tells each other how far it is.",
+            help: "How often each node reports its progress to the others.",
         }
         /// The default allows for 100 ms of latency between the regions.
         pub heartbeat_timeout: Span = Span::from_millis(400) => {
             key: "silence", kind: Period,
             heading: "Time", label: "Out of reach after",
-            help: "A node that has heard nothing from another for so long takes it to be out of reach.",
+            help: "A peer counts as unreachable after this long without a heartbeat.",
         }
         pub broken_rules: BrokenRegionsRules = BrokenRegionsRules::default() => {
             key: "rules", kind: Table,
@@ -146,7 +146,7 @@ model::settings_table! {
         pub drop_conflicts_silently: bool = false => {
             key: "forget_conflicts", kind: Switch,
             label: "Forget conflicts",
-            help: "The loser of two writes that did not know of each other vanishes, and nobody hears of it.",
+            help: "The loser of two concurrent writes is silently discarded.",
         }
         pub ignore_session_token: bool = false => {
             key: "drop_token", kind: Switch,
@@ -156,17 +156,17 @@ model::settings_table! {
         pub last_arrival_wins: bool = false => {
             kind: Switch,
             label: "The last to arrive wins",
-            help: "A register has what arrived last, not what was written last: nodes that know the same differ.",
+            help: "A register keeps the last write to arrive, not the newest, so nodes with the same writes differ.",
         }
         pub ack_before_majority: bool = false => {
             key: "ack_alone", kind: Switch,
             label: "Acknowledge alone",
-            help: "The home acknowledges before a majority has it: its disk alone has what was promised.",
+            help: "The home acknowledges a write before a majority has it, so it may be on one disk only.",
         }
         pub refuse_on_forward_timeout: bool = false => {
             key: "refuse_on_silence", kind: Switch,
             label: "Take silence for a no",
-            help: "A node says that what it passed on is refused when no answer comes: it may have been done.",
+            help: "A node reports a forwarded operation as refused after a timeout, although it may have run.",
         }
     }
 }

@@ -53,17 +53,17 @@ model::settings_table! {
         pub hedge_after: Option<Span> = None => {
             kind: OptionalPeriod,
             label: "Hedge after",
-            help: "Without an answer for so long it asks another node, too.",
+            help: "After this long without an answer, it also asks another node.",
         }
         pub breaker_threshold: Option<u32> = None => {
             key: "breaker", kind: OptionalNumber(1, COUNT_MAX),
             label: "Breaker opens after",
-            help: "After so many calls in a row that failed it calls nobody for a while.",
+            help: "After this many consecutive failures, it stops calling for a while.",
         }
         pub breaker_cooldown: Span = Span::from_secs(1) => {
             key: "breaker_wait", kind: Period,
             label: "Breaker waits",
-            help: "How long it calls nobody then.",
+            help: "How long the breaker stays open before it allows a probe.",
         }
         pub backoff_cap: Option<Span> = None => {
             kind: OptionalPeriod,
@@ -73,12 +73,12 @@ model::settings_table! {
         pub propagate_deadline: bool = false => {
             key: "send_deadline", kind: Switch,
             label: "Sends its deadline",
-            help: "A call says how long its answer is of use, and whoever gets it drops it after that.",
+            help: "Each call carries its deadline, so that servers can drop expired work.",
         }
         pub slow_start_window: Option<Span> = None => {
             key: "slow_start", kind: OptionalPeriod,
             heading: RETIRED_HEADING, label: "Slow start",
-            help: "A node that joins gets a share that grows from nothing to its full one over so long.",
+            help: "A new node's share of the traffic ramps up from zero over this time.",
         }
         pub key_placement: KeyPlacement = KeyPlacement::AnyNode => {
             key: "home", kind: choice(&KeyPlacement::NAMED),
