@@ -62,7 +62,7 @@ pub(super) fn edits(project: &Project) -> Result<Vec<String>, Problem> {
     let code = [
         ("src/viz/src/stage/message.rs", "r=\"12", "r=\"121", 8 * SECOND),
         ("src/ui/src/components/details/logs/mod.rs", "Select an entry", "Select an entry now", 15 * SECOND),
-        ("src/protocols/raft/src/words.rs", "becomes leader", "becomes leader now", 30 * SECOND),
+        ("src/protocols/raft/src/words/mod.rs", "becomes leader", "becomes leader now", 30 * SECOND),
     ];
     for (file, old, new, goal) in lessons.into_iter().chain(code) {
         let (mut pages, mut all) = (Vec::new(), Vec::new());

@@ -177,7 +177,7 @@ mod tests {
             ("public/icon.svg", Need::Pages),
             ("src/ui/src/lib.rs", Need::App),
             ("src/viz/src/stage/node.rs", Need::Viz),
-            ("src/protocols/raft/src/words.rs", Need::Protocol),
+            ("src/protocols/raft/src/words/mod.rs", Need::Protocol),
             ("src/protocols/raft/src/config.rs", Need::All),
             ("src/cli/src/main.rs", Need::All),
             ("src/sim/src/lib.rs", Need::All),
