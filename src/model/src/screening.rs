@@ -9,7 +9,7 @@ use crate::protocol_view::BackgroundFaults as _;
 use crate::scenario::Scenario;
 use crate::words::Names;
 
-/// The amount to simulate between two checks for a violation.
+/// The simulated time between two checks for a violation.
 const STRIDE: Span = Span::from_millis(250);
 
 /// The conditions to look for.
@@ -28,7 +28,7 @@ pub struct Screening {
     pub violation: Option<(&'static str, Time, String)>,
     /// The limit that stopped the run, if one did.
     pub halted_by: Option<Limit>,
-    /// The extent to which it was simulated.
+    /// The time up to which it was simulated.
     pub simulated: Time,
     /// The number of events.
     pub events: u32,

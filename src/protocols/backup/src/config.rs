@@ -126,7 +126,7 @@ model::settings_table! {
         pub promote_stalest_server: bool = false => {
             key: "promote_stale", kind: Switch,
             label: "Promote the stalest",
-            help: "The monitor promotes the least up-to-date server, so the entries it lacks are lost.",
+            help: "The monitor promotes the least up-to-date server, so entries that it lacks are lost.",
         }
         pub reuse_epoch_on_failover: bool = false => {
             key: "reuse_epoch", kind: Switch,

@@ -104,14 +104,14 @@ impl Monitor<ClocksProcess> for InvariantChecker {
         processes: &[Option<ClocksProcess>],
         violations: &mut Vec<Violation>,
     ) {
-        let Some(member) = &processes[who.index()] else { return };
-        let record = member.last_step_record();
+        let Some(process) = &processes[who.index()] else { return };
+        let record = process.last_step_record();
         // Booting and ignoring a message are not steps, so there is nothing to check.
         if record.step_id <= self.seen[who.index()].0 {
             return;
         }
         self.seen[who.index()].0 = record.step_id;
-        if member.replica().is_some_and(|replica| !replica.disk.is_intact_or_rebuilt) {
+        if process.replica().is_some_and(|replica| !replica.disk.is_intact_or_rebuilt) {
             // A wiped replica's stamps need not exceed those from before the wipe.
             self.recovering = self.recovering.with(who);
             self.seen[who.index()].1 = None;
@@ -120,7 +120,7 @@ impl Monitor<ClocksProcess> for InvariantChecker {
         }
         let mut found = Vec::new();
         self.check_order(who, record, &mut found);
-        if let ClocksProcess::Replica(replica) = member {
+        if let ClocksProcess::Replica(replica) = process {
             self.check_bound(replica, &mut found);
             for resolution in &record.write_resolutions {
                 self.check_resolution(who, resolution, &mut found);

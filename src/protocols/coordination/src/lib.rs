@@ -182,15 +182,15 @@ impl Protocol for Coordination {
 
     /// `leader` is the running leader of the highest term, and `holder` a cashier that thinks it holds the lock.
     fn find(&self, role: &str, nth: u8, processes: &[Option<CoordinationProcess>]) -> Option<ProcessId> {
-        let all = (0..=u8::MAX).map(ProcessId).zip(processes).filter_map(|(id, member)| Some((id, member.as_ref()?)));
-        let leads = |member: &CoordinationProcess| member.server().map(|server| server.raft().is_leader());
-        let term = |member: &CoordinationProcess| member.server().map(|server| server.raft().persistent.term);
-        let newest = all.clone().filter(|(_, member)| leads(member) == Some(true)).map(|(_, one)| term(one)).max();
-        let has_role = |(_, member): &(ProcessId, &CoordinationProcess)| match role {
-            "leader" => leads(member) == Some(true) && Some(term(member)) == newest,
-            "follower" => leads(member) == Some(false),
+        let all = (0..=u8::MAX).map(ProcessId).zip(processes).filter_map(|(id, process)| Some((id, process.as_ref()?)));
+        let leads = |process: &CoordinationProcess| process.server().map(|server| server.raft().is_leader());
+        let term = |process: &CoordinationProcess| process.server().map(|server| server.raft().persistent.term);
+        let newest = all.clone().filter(|(_, process)| leads(process) == Some(true)).map(|(_, one)| term(one)).max();
+        let has_role = |(_, process): &(ProcessId, &CoordinationProcess)| match role {
+            "leader" => leads(process) == Some(true) && Some(term(process)) == newest,
+            "follower" => leads(process) == Some(false),
             "holder" => {
-                matches!(member, CoordinationProcess::Cashier(cashier) if cashier.held_fencing_token().is_some())
+                matches!(process, CoordinationProcess::Cashier(cashier) if cashier.held_fencing_token().is_some())
             }
             _ => false,
         };

@@ -63,13 +63,13 @@ impl Server {
 
 impl RoleHandler<CoordinationProcess> for Server {
     fn start(&mut self, ctx: &mut Ctx<'_>) {
-        self.step_raft(&mut |member, ctx| member.start(ctx), ctx);
+        self.step_raft(&mut |process, ctx| process.start(ctx), ctx);
     }
 
     fn on_message(&mut self, from: ProcessId, message: Message, ctx: &mut Ctx<'_>) {
         match message {
             Message::Raft(message) => {
-                self.step_raft(&mut |member, ctx| member.on_message(from, message.clone(), ctx), ctx);
+                self.step_raft(&mut |process, ctx| process.on_message(from, message.clone(), ctx), ctx);
             }
             Message::Request(request) => self.on_client_request(from, &request, ctx),
             Message::ForwardToLeader(proposal) => self.propose(&proposal, ctx),
@@ -80,7 +80,7 @@ impl RoleHandler<CoordinationProcess> for Server {
 
     fn on_timer(&mut self, timer: Timer, ctx: &mut Ctx<'_>) {
         match timer {
-            Timer::Raft(timer) => self.step_raft(&mut |member, ctx| member.on_timer(timer, ctx), ctx),
+            Timer::Raft(timer) => self.step_raft(&mut |process, ctx| process.on_timer(timer, ctx), ctx),
             Timer::SessionExpiry => self.expire_sessions(ctx),
             // Only cashiers, shops and clients set these.
             Timer::SessionPing | Timer::ServerReplyTimeout | Timer::NextCashierStep => {}
@@ -128,7 +128,7 @@ impl Server {
     }
 
     fn propose(&mut self, proposal: &Proposal, ctx: &mut Ctx<'_>) {
-        self.step_raft(&mut |member, ctx| member.propose(proposal.to_raft_command(), ctx), ctx);
+        self.step_raft(&mut |process, ctx| process.propose(proposal.to_raft_command(), ctx), ctx);
     }
 
     /// Returns the known leader. A server without one serves nobody, so its clients switch servers.

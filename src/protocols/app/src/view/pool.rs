@@ -95,7 +95,7 @@ fn dependency(app: &App, world: &World<App>, id: ProcessId) -> DependencyState {
     let slowest_call = app.callers_of(id).map(|caller| latency(caller, id) + work + latency(id, caller)).max();
     let is_cut = |caller| world.is_cut(caller, id) || world.is_cut(id, caller);
     let has_answer = |caller| {
-        let cached = world.process(caller).and_then(|member| member.cached(id));
+        let cached = world.process(caller).and_then(|process| process.cached(id));
         cached.is_some_and(|it| it.has_fresh_answer(world.clock(caller)))
     };
     DependencyState {

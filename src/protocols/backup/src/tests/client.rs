@@ -4,7 +4,7 @@ use super::*;
 
 fn client() -> Harness {
     let mut client = Harness::of(CLIENT, PrimaryBackupConfig::default());
-    client.step(|member, ctx| member.on_request(put("7"), ctx));
+    client.step(|process, ctx| process.on_request(put("7"), ctx));
     client
 }
 
@@ -13,7 +13,7 @@ fn reply(epoch: u64) -> Message {
 }
 
 fn done(harness: &Harness) -> u32 {
-    let BackupProcess::Client(client) = &harness.member else { panic!("it is a client") };
+    let BackupProcess::Client(client) = &harness.process else { panic!("it is a client") };
     client.base_client.acked_ops
 }
 

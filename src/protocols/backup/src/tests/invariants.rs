@@ -14,14 +14,14 @@ fn takes_over(in_sync: &str, config: &PrimaryBackupConfig) -> Vec<Invariant> {
     let mut invariants = InvariantChecker::new(4, 0, config.ack_policy);
     let mut violations: Vec<Violation> = Vec::new();
     let mut observe = |who: ProcessId, b: &Harness, monitor: &Harness| {
-        let processes = [None, Some(b.member.clone()), Some(c.member.clone()), Some(monitor.member.clone())];
+        let processes = [None, Some(b.process.clone()), Some(c.process.clone()), Some(monitor.process.clone())];
         invariants.observe(Time::ZERO, who, &processes, &mut violations);
     };
     for who in [B, C, M] {
         observe(who, &b, &monitor);
     }
     let epoch = EpochRecord { number: 2, primary: Some(B), in_sync_servers: members(in_sync) };
-    let BackupProcess::Monitor(state) = &mut monitor.member else { panic!("it is the monitor") };
+    let BackupProcess::Monitor(state) = &mut monitor.process else { panic!("it is the monitor") };
     state.persistent.epoch = epoch;
     observe(M, &b, &monitor);
     b.receive(M, Message::QueryLogPosition { epoch: 2 });

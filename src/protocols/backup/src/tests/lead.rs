@@ -184,17 +184,17 @@ fn a_degraded_primary_commits_alone_until_a_backup_catches_up() {
 #[test]
 fn a_primary_alone_waits_for_nobody() {
     let backup = Backup { node_count: 2, clients: Vec::new(), config: Arc::new(PrimaryBackupConfig::default()) };
-    let mut member = backup.boot(A, &backup.disk(A));
-    testing::step(&mut member, A, Time(1), BackupProcess::start);
-    assert_eq!(member.as_server().map(|server| server.volatile.commit_index), Some(1));
+    let mut process = backup.boot(A, &backup.disk(A));
+    testing::step(&mut process, A, Time(1), BackupProcess::start);
+    assert_eq!(process.as_server().map(|server| server.volatile.commit_index), Some(1));
 }
 
 #[test]
 fn refuses_admin_operations() {
     let mut primary = Harness::primary(PrimaryBackupConfig::default());
-    let effects = primary.step(|member, ctx| member.on_request(Op::Admin(Admin::CompactLog), ctx));
+    let effects = primary.step(|process, ctx| process.on_request(Op::Admin(Admin::CompactLog), ctx));
     assert_eq!(notes(&effects), [&Note::RefusesAdminRequest { admin: Admin::CompactLog }]);
     let mut monitor = Harness::of(M, PrimaryBackupConfig::default());
-    let effects = monitor.step(|member, ctx| member.on_request(Op::Admin(Admin::TransferLeader(B)), ctx));
+    let effects = monitor.step(|process, ctx| process.on_request(Op::Admin(Admin::TransferLeader(B)), ctx));
     assert_eq!(notes(&effects), [&Note::RefusesAdminRequest { admin: Admin::TransferLeader(B) }]);
 }

@@ -27,7 +27,7 @@ type MemberEffect = sim::EffectOf<BackupProcess>;
 struct Harness {
     id: ProcessId,
     backup: Backup,
-    member: BackupProcess,
+    process: BackupProcess,
     disk: DiskState,
     unsynced: Vec<DiskWrite>,
     now: Time,
@@ -38,8 +38,8 @@ impl Harness {
         let clients = vec![testing::client("c1", 1_000)];
         let backup = Backup { node_count: 4, clients, config: Arc::new(config) };
         let disk = backup.disk(id);
-        let member = backup.boot(id, &disk);
-        let mut harness = Self { id, backup, member, disk, unsynced: Vec::new(), now: Time::ZERO };
+        let process = backup.boot(id, &disk);
+        let mut harness = Self { id, backup, process, disk, unsynced: Vec::new(), now: Time::ZERO };
         harness.step(BackupProcess::start);
         harness
     }
@@ -71,9 +71,9 @@ impl Harness {
 
     fn step(&mut self, input: impl FnOnce(&mut BackupProcess, &mut Ctx<'_>)) -> Vec<MemberEffect> {
         self.now += Span(1);
-        let effects = testing::step(&mut self.member, self.id, self.now, input);
+        let effects = testing::step(&mut self.process, self.id, self.now, input);
         testing::apply_disk_writes::<BackupProcess>(&effects, &mut self.disk, &mut self.unsynced, true);
-        let held = match &self.member {
+        let held = match &self.process {
             BackupProcess::Server(server) => Some(&server.persistent),
             BackupProcess::Monitor(monitor) => Some(&monitor.persistent),
             BackupProcess::Client(_) => None,
@@ -83,25 +83,25 @@ impl Harness {
     }
 
     fn receive(&mut self, from: ProcessId, message: Message) -> Vec<MemberEffect> {
-        self.step(|member, ctx| member.on_message(from, message, ctx))
+        self.step(|process, ctx| process.on_message(from, message, ctx))
     }
 
     fn expire(&mut self, timer: Timer) -> Vec<MemberEffect> {
-        self.step(|member, ctx| member.on_timer(timer, ctx))
+        self.step(|process, ctx| process.on_timer(timer, ctx))
     }
 
     fn crash_and_restart(&mut self) -> Vec<MemberEffect> {
         self.unsynced.clear();
-        self.member = self.backup.boot(self.id, &self.disk);
+        self.process = self.backup.boot(self.id, &self.disk);
         self.step(BackupProcess::start)
     }
 
     fn server(&self) -> &Server {
-        self.member.as_server().unwrap()
+        self.process.as_server().unwrap()
     }
 
     fn monitor(&self) -> &FailoverMonitor {
-        let BackupProcess::Monitor(monitor) = &self.member else { panic!("it is the monitor") };
+        let BackupProcess::Monitor(monitor) = &self.process else { panic!("it is the monitor") };
         monitor
     }
 

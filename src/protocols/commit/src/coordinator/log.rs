@@ -43,7 +43,7 @@ impl Coordinator {
 
     pub(super) fn propose(&mut self, entry: Entry, ctx: &mut Ctx<'_>) {
         let bytes = postcard::to_allocvec(&entry).expect("writing to memory does not fail");
-        self.step_raft(&mut |member, ctx| member.propose(raft::Command::ApplicationData(bytes.clone()), ctx), ctx);
+        self.step_raft(&mut |process, ctx| process.propose(raft::Command::ApplicationData(bytes.clone()), ctx), ctx);
     }
 
     /// Feeds Raft one input, performs its effects, and applies the entries that it has committed.

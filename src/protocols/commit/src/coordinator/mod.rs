@@ -215,9 +215,9 @@ impl RoleHandler<CommitProcess> for Coordinator {
     /// A lone coordinator leads at once, and so does the first replica of a new cluster.
     fn start(&mut self, ctx: &mut Ctx<'_>) {
         self.has_restarted = ctx.clock() > Time::ZERO;
-        self.step_raft(&mut |member, ctx| member.start(ctx), ctx);
+        self.step_raft(&mut |process, ctx| process.start(ctx), ctx);
         if !self.cluster.is_replicated() || (ctx.id() == ProcessId(0) && !self.has_restarted) {
-            self.step_raft(&mut |member, ctx| member.on_timer(raft::Timer::Election, ctx), ctx);
+            self.step_raft(&mut |process, ctx| process.on_timer(raft::Timer::Election, ctx), ctx);
         }
     }
 
@@ -225,7 +225,7 @@ impl RoleHandler<CommitProcess> for Coordinator {
         self.decided_this_step.clear();
         match (message, self.cluster.side_of(from)) {
             (Message::Raft(message), _) => {
-                self.step_raft(&mut |member, ctx| member.on_message(from, message.clone(), ctx), ctx);
+                self.step_raft(&mut |process, ctx| process.on_message(from, message.clone(), ctx), ctx);
             }
             (Message::Request { id, op }, _) => self.on_client_request(id, &op, ctx),
             (Message::Vote { payment, is_yes }, Some(side)) => self.on_vote(side, payment, is_yes, ctx),
@@ -240,7 +240,7 @@ impl RoleHandler<CommitProcess> for Coordinator {
     fn on_timer(&mut self, timer: Timer, ctx: &mut Ctx<'_>) {
         self.decided_this_step.clear();
         match timer {
-            Timer::Raft(timer) => self.step_raft(&mut |member, ctx| member.on_timer(timer, ctx), ctx),
+            Timer::Raft(timer) => self.step_raft(&mut |process, ctx| process.on_timer(timer, ctx), ctx),
             _ => self.resend(ctx),
         }
     }

@@ -124,7 +124,7 @@ impl Monitor<CoordinationProcess> for InvariantMonitor {
         violations: &mut Vec<Violation>,
     ) {
         self.shop_stats.observe(at, who, processes);
-        let Some(member) = &processes[who.index()] else {
+        let Some(process) = &processes[who.index()] else {
             self.observed[who.index()] = Observed::default();
             return;
         };
@@ -134,13 +134,13 @@ impl Monitor<CoordinationProcess> for InvariantMonitor {
                 violations.push(Violation { invariant, process, observed_value, conflicting_value });
             }
         };
-        match member {
+        match process {
             CoordinationProcess::Server(server) => self.check_server(at, who, server, report),
             CoordinationProcess::Cashier(cashier) => self.check_cashier(who, cashier, report),
             CoordinationProcess::Ledger(book) => self.check_book(who, &book.state, report),
             CoordinationProcess::Shop(_) | CoordinationProcess::Client(_) => {}
         }
-        if let Some(session) = member.session() {
+        if let Some(session) = process.session() {
             self.check_session(who, session, report);
         }
         self.reported = reported;

@@ -81,10 +81,10 @@ impl ShopStats {
             *server = paused;
         }
         if self.tracks_delays {
-            let releases = |member: &CoordinationProcess| matches!(member, CoordinationProcess::Shop(shop) if !shop.prices_awaiting_deploy.is_empty());
+            let releases = |process: &CoordinationProcess| matches!(process, CoordinationProcess::Shop(shop) if !shop.prices_awaiting_deploy.is_empty());
             let running = processes.iter().zip(&self.paused).filter(|(_, paused)| !**paused);
             let leads =
-                running.filter_map(|(member, _)| member.as_ref()?.server()).any(|server| server.raft().is_leader());
+                running.filter_map(|(process, _)| process.as_ref()?.server()).any(|server| server.raft().is_leader());
             (self.spent, self.ongoing, self.at) =
                 (self.time_deploying_and_time_leaderless(at), [processes.iter().flatten().any(releases), !leads], at);
         }

@@ -194,7 +194,7 @@ fn serving_leader(world: &World<Coordination>) -> Option<&Server> {
 /// Returns a process's Raft state. Any process that is down has a log, though it may be empty.
 fn raft_state(state: ServerState<'_, Coordination>) -> Option<ServerState<'_, Raft>> {
     match state {
-        ServerState::Up(member) => member.server().map(|server| ServerState::Up(&server.raft_process)),
+        ServerState::Up(process) => process.server().map(|server| ServerState::Up(&server.raft_process)),
         ServerState::Down(disk) => Some(ServerState::Down(&disk.raft)),
     }
 }

@@ -193,8 +193,8 @@ impl SummaryBuilder<'_> {
 
     fn customers(&self) -> Vec<SummaryItem> {
         let clients = (0..=u8::MAX).map(ProcessId).zip(self.world.processes());
-        let item = |(id, member): (ProcessId, &Option<CoordinationProcess>)| {
-            let Some(CoordinationProcess::Client(client)) = member else { return None };
+        let item = |(id, process): (ProcessId, &Option<CoordinationProcess>)| {
+            let Some(CoordinationProcess::Client(client)) = process else { return None };
             let prices: Vec<String> = client.recent_prices_seen.iter().map(|(_, price)| price.to_string()).collect();
             let (value, remark) = match client.recent_prices_seen.last() {
                 Some((shop, _)) => (prices.join(", then "), ["latest page from ", self.names.of(*shop)].concat()),

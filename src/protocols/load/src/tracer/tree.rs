@@ -82,16 +82,16 @@ impl TreeSampler {
 impl Sample {
     /// Records a step or a crash of a process that calls `layer`. Returns whether it may have finished the request.
     fn observe(&mut self, who: ProcessId, process: Option<&LoadProcess>, layer: usize) -> bool {
-        let Some(member) = process else {
+        let Some(process) = process else {
             while self.close(who, None, CallOutcome::Unanswered) {}
             return true;
         };
         let mut has_progressed = false;
-        for event in member.caller().map_or(&[][..], |caller| &caller.events) {
+        for event in process.caller().map_or(&[][..], |caller| &caller.events) {
             match *event {
                 CallEvent::Sent { call, request, owner, attempt } if request.sequence == self.number => {
                     self.counts[layer] += 1;
-                    let incoming = member.server().and_then(|server| server.incoming_call(owner));
+                    let incoming = process.server().and_then(|server| server.incoming_call(owner));
                     if self.calls.len() < CALLS_MAX
                         && let Some(parent) = self.ids.iter().rposition(|id| *id == incoming)
                         && self.calls[parent].layer + 1 == layer
@@ -112,7 +112,7 @@ impl Sample {
                 CallEvent::Sent { .. } | CallEvent::Settled { .. } => {}
             }
         }
-        for event in member.client().map_or(&[][..], |client| client.request_events()) {
+        for event in process.client().map_or(&[][..], |client| client.request_events()) {
             if let RequestEvent::Ended(number, failure) = *event
                 && number == self.number
             {

@@ -44,8 +44,8 @@ impl Cluster {
 
     fn step(&mut self, who: ProcessId, input: impl FnOnce(&mut RaftProcess, &mut Context<'_, RaftProcess>)) {
         self.steps += 1;
-        let member = self.members[who.index()].as_mut().unwrap();
-        for effect in testing::step(member, who, Time(self.steps), input) {
+        let process = self.members[who.index()].as_mut().unwrap();
+        for effect in testing::step(process, who, Time(self.steps), input) {
             match effect {
                 Effect::Write(write) => self.disks[who.index()].apply(&write),
                 Effect::Send { to, msg } => self.waiting.push_back((who, to, msg)),
@@ -61,13 +61,13 @@ impl Cluster {
 
     /// Lets the election timer run out, so many times.
     fn times_out(&mut self, who: ProcessId, times: usize) {
-        (0..times).for_each(|_| self.step(who, |member, ctx| member.on_timer(Timer::Election, ctx)));
+        (0..times).for_each(|_| self.step(who, |process, ctx| process.on_timer(Timer::Election, ctx)));
     }
 
     fn is_asked(&mut self, who: ProcessId, seq: u32) {
         let op = Op::Put { key: "x".into(), value: seq.to_string() };
         let message = Message::ClientRequest { id: OpId { client: CLIENT, seq }, op: op.into() };
-        self.step(who, |member, ctx| member.on_message(CLIENT, message, ctx));
+        self.step(who, |process, ctx| process.on_message(CLIENT, message, ctx));
     }
 
     /// Delivers what waits from one server to another, and then what waits back, so many times.
@@ -77,7 +77,7 @@ impl Cluster {
                 self.waiting.drain(..).partition(|&(f, t, _)| (f, t) == (from, to));
             self.waiting = later;
             for (_, _, message) in now {
-                self.step(to, |member, ctx| member.on_message(from, message, ctx));
+                self.step(to, |process, ctx| process.on_message(from, message, ctx));
             }
         }
     }
@@ -305,7 +305,7 @@ fn a_read_that_misses_what_was_committed_before_it_was_asked_for_is_detected() {
         cluster.members.push(Some(cluster.raft.boot(client, &PersistentState::default())));
         cluster.disks.push(PersistentState::default());
         cluster.times_out(A, 1);
-        cluster.step(client, |member, ctx| member.on_request(Op::Get { key: "x".into() }, ctx));
+        cluster.step(client, |process, ctx| process.on_request(Op::Get { key: "x".into() }, ctx));
         let id = OpId { client, seq };
         cluster.tamper(A, |server| {
             server.volatile.reads_served_this_step.push(ServedRead { id, mode, applied_index: through });

@@ -34,7 +34,7 @@ type MemberEffect = sim::EffectOf<RaftProcess>;
 /// A server, with its disk kept as the kernel would. It is A unless said otherwise.
 struct Bench {
     id: ProcessId,
-    member: RaftProcess,
+    process: RaftProcess,
     servers: u8,
     config: Arc<RaftConfig>,
     disk: PersistentState,
@@ -52,8 +52,8 @@ impl Bench {
     }
 
     fn with_id(id: ProcessId, servers: u8, config: Arc<RaftConfig>, disk: PersistentState) -> Self {
-        let member = boot(id, servers, &config, &disk);
-        let mut bench = Self { id, member, servers, config, disk, unsynced: Vec::new(), now: Time::ZERO };
+        let process = boot(id, servers, &config, &disk);
+        let mut bench = Self { id, process, servers, config, disk, unsynced: Vec::new(), now: Time::ZERO };
         bench.step(RaftProcess::start);
         bench
     }
@@ -93,16 +93,16 @@ impl Bench {
 
     fn step(&mut self, input: impl FnOnce(&mut RaftProcess, &mut Ctx<'_>)) -> Vec<MemberEffect> {
         self.now += Span(1);
-        let effects = testing::step(&mut self.member, self.id, self.now, input);
+        let effects = testing::step(&mut self.process, self.id, self.now, input);
         let honest = !self.config.broken_rules.ack_before_fsync;
         testing::apply_disk_writes::<RaftProcess>(&effects, &mut self.disk, &mut self.unsynced, honest);
-        let kept = self.member.server().is_none_or(|server| !honest || server.persistent == self.disk);
+        let kept = self.process.server().is_none_or(|server| !honest || server.persistent == self.disk);
         assert!(kept || self.config.broken_rules.skip_persisting_vote, "the disk holds what memory holds");
         effects
     }
 
     fn hear(&mut self, from: ProcessId, message: Message) -> Vec<MemberEffect> {
-        self.step(|member, ctx| member.on_message(from, message, ctx))
+        self.step(|process, ctx| process.on_message(from, message, ctx))
     }
 
     fn time_out(&mut self) -> Vec<MemberEffect> {
@@ -114,21 +114,21 @@ impl Bench {
     }
 
     fn expire(&mut self, timer: Timer) -> Vec<MemberEffect> {
-        self.step(|member, ctx| member.on_timer(timer, ctx))
+        self.step(|process, ctx| process.on_timer(timer, ctx))
     }
 
     fn asked(&mut self, admin: Admin) -> Vec<MemberEffect> {
-        self.step(|member, ctx| member.on_request(Op::Admin(admin), ctx))
+        self.step(|process, ctx| process.on_request(Op::Admin(admin), ctx))
     }
 
     fn crash_and_restart(&mut self) {
         self.unsynced.clear();
-        self.member = boot(self.id, self.servers, &self.config, &self.disk);
+        self.process = boot(self.id, self.servers, &self.config, &self.disk);
         self.step(RaftProcess::start);
     }
 
     fn server(&self) -> &Server {
-        self.member.server().unwrap()
+        self.process.server().unwrap()
     }
 
     fn term(&self) -> u64 {

@@ -24,7 +24,7 @@ type MemberEffect = sim::EffectOf<RegionsProcess>;
 /// One of five nodes (A and B in the west, the rest in the east), with a simulated disk.
 struct Harness {
     id: ProcessId,
-    member: RegionsProcess,
+    process: RegionsProcess,
     config: Arc<RegionsConfig>,
     disk: DiskState,
     unsynced: Vec<DiskWrite>,
@@ -35,8 +35,8 @@ impl Harness {
     fn of(id: ProcessId, config: RegionsConfig) -> Self {
         let config = Arc::new(config);
         let disk = DiskState { is_intact_or_rebuilt: true, ..DiskState::default() };
-        let member = boot(id, &config, &disk);
-        let mut node = Self { id, member, config, disk, unsynced: Vec::new(), now: Time(1_000_000) };
+        let process = boot(id, &config, &disk);
+        let mut node = Self { id, process, config, disk, unsynced: Vec::new(), now: Time(1_000_000) };
         node.step(RegionsProcess::start);
         node
     }
@@ -52,14 +52,14 @@ impl Harness {
 
     fn step(&mut self, input: impl FnOnce(&mut RegionsProcess, &mut Ctx<'_>)) -> Vec<MemberEffect> {
         self.now += sim::Span(1);
-        let effects = testing::step(&mut self.member, self.id, self.now, input);
+        let effects = testing::step(&mut self.process, self.id, self.now, input);
         testing::apply_disk_writes::<RegionsProcess>(&effects, &mut self.disk, &mut self.unsynced, true);
         assert_eq!(self.server().persistent, self.disk, "the disk holds what memory holds");
         effects
     }
 
     fn receive(&mut self, from: ProcessId, message: Message) -> Vec<MemberEffect> {
-        self.step(|member, ctx| member.on_message(from, message, ctx))
+        self.step(|process, ctx| process.on_message(from, message, ctx))
     }
 
     fn request(&mut self, id: OpId, op: Op) -> Vec<MemberEffect> {
@@ -67,7 +67,7 @@ impl Harness {
     }
 
     fn beat(&mut self) -> Vec<MemberEffect> {
-        self.step(|member, ctx| member.on_timer(Timer::Heartbeat, ctx))
+        self.step(|process, ctx| process.on_timer(Timer::Heartbeat, ctx))
     }
 
     /// Delivers heartbeats from peers that have this version vector and hear every node.
@@ -87,12 +87,12 @@ impl Harness {
 
     fn crash_and_restart(&mut self) {
         self.unsynced.clear();
-        self.member = boot(self.id, &self.config, &self.disk);
+        self.process = boot(self.id, &self.config, &self.disk);
         self.step(RegionsProcess::start);
     }
 
     fn server(&self) -> &Server {
-        self.member.as_server().expect("it is a node")
+        self.process.as_server().expect("it is a node")
     }
 
     fn value(&self, key: &str) -> Option<String> {

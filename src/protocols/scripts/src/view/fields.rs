@@ -65,11 +65,11 @@ fn texts(before: Option<&Value>, after: Option<&Value>) -> [Option<String>; 2] {
 /// Returns a sentence on what a handler has changed, after a space. It tells the disk, or else plain values in memory.
 pub(super) fn describe_changes(before: &Value, after: &Value) -> String {
     let disk = |this: &Value| this.get("disk").cloned().unwrap_or_default();
-    let describe_changes = |before: &Value, after: &Value, with_collections: bool| {
+    let list_changes = |before: &Value, after: &Value, with_collections: bool| {
         let changes = changed_entries(before, after).filter(|(_, _, after)| with_collections || !after.is_collection());
         changes.take(CHANGES_TOLD).map(describe_change).collect::<Vec<_>>().join(", and ")
     };
-    match (describe_changes(&disk(before), &disk(after), true), describe_changes(before, after, false)) {
+    match (list_changes(&disk(before), &disk(after), true), list_changes(before, after, false)) {
         (disk, _) if !disk.is_empty() => format!(" On disk, {disk}."),
         (_, memory) if !memory.is_empty() => format!(" In memory, {memory}."),
         _ => String::new(),

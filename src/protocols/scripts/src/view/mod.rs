@@ -27,7 +27,9 @@ impl ProtocolView for Scripts {
 
     fn server_display(&self, id: ProcessId, state: ServerState<'_, Self>) -> ServerDisplay {
         let (this, node) = match state {
-            ServerState::Up(member) => (member.node().map(|node| node.this.clone()).unwrap_or_default(), member.node()),
+            ServerState::Up(process) => {
+                (process.node().map(|node| node.this.clone()).unwrap_or_default(), process.node())
+            }
             ServerState::Down(disk) => (disk.initial_this(), None),
         };
         let disk = rows::text("disk", this.get("disk").map(Value::to_string).unwrap_or_default());

@@ -53,7 +53,9 @@ impl CacheHistory {
         let (now, dependency) = (world.now(), self.history.process);
         for caller in &mut self.callers {
             caller.drift_ppm = world.drift(caller.id);
-            let Some(cached) = world.process(caller.id).and_then(|member| member.cached(dependency)) else { continue };
+            let Some(cached) = world.process(caller.id).and_then(|process| process.cached(dependency)) else {
+                continue;
+            };
             caller.waiting_since = cached.valid_until.is_none().then_some(now);
             caller.expires_at = cached.valid_until.map(|until| match until {
                 FOREVER => FOREVER,
