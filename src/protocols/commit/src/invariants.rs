@@ -173,7 +173,7 @@ impl Monitor<CommitProcess> for InvariantMonitor {
     ) {
         match (&processes[who.index()], self.cluster.side_of(who)) {
             (Some(CommitProcess::Database(database)), Some(side)) => {
-                self.observe_database(at, side, database, violations)
+                self.observe_database(at, side, database, violations);
             }
             (None, Some(side)) => self.down_since[side] = Some(at),
             (Some(CommitProcess::Client(client)), _) => self.observe_client(who, client, violations),

@@ -69,7 +69,7 @@ impl<'a> Report<'a> {
         let mut figures = vec![
             saturating_figure(passed, self.minutes() / unit),
             saturating_figure(down, self.yearly(self.minutes_down(), HOUR)),
-            Figure { label: Some(label), ..figure(repairs, self.yearly(self.monitor.technician_visits, 1)) },
+            Figure { label: Some(label), ..saturating_figure(repairs, self.yearly(self.monitor.technician_visits, 1)) },
         ];
         // Drop the first figure to make space for the bill.
         figures.drain(..usize::from(self.layout.config.prices.is_some()));

@@ -6,11 +6,12 @@ use sim::{ProcessId, Span};
 
 /// The maximum initial stock.
 const PIECES_MAX: u32 = 1_000_000;
-const POLICY: &str = "Refuse: the home puts it in order and a majority has to have it, or it is refused. Serve: \
-                      whichever node is asked does it alone and tells the others later.";
+const POLICY_HELP: &str = "Refuse: the home puts it in order and a majority has to have it, or it is refused. Serve: \
+                           whichever node is asked does it alone and tells the others later.";
 
 model::settings_table! {
-    /// The settings of a service in two regions. By default every operation is either committed by a majority or refused.
+    /// The settings of a service in two regions. By default every operation is either committed by a majority or
+    /// refused.
     #[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
     pub struct RegionsConfig {
         /// The nodes of the western region. If both lists are empty, the first half of the nodes, rounded down, is
@@ -31,19 +32,19 @@ model::settings_table! {
         pub stock_policy: PartitionPolicy = PartitionPolicy::Linearizable => {
             key: "stock", kind: choice(&PartitionPolicy::NAMED), in_file: Always,
             heading: "Each operation", label: "Stock",
-            help: POLICY,
+            help: POLICY_HELP,
         }
         /// The policy for `likes`, a counter.
         pub likes_policy: PartitionPolicy = PartitionPolicy::Linearizable => {
             key: "likes", kind: choice(&PartitionPolicy::NAMED), in_file: Always,
             heading: "Each operation", label: "Likes",
-            help: POLICY,
+            help: POLICY_HELP,
         }
         /// The policy for `profile` and all other keys, which are registers.
         pub profile_policy: PartitionPolicy = PartitionPolicy::Linearizable => {
             key: "profile", kind: choice(&PartitionPolicy::NAMED), in_file: Always,
             heading: "Each operation", label: "Profile",
-            help: POLICY,
+            help: POLICY_HELP,
         }
         /// Applies to reads that don't specify a mode.
         pub read_location: ReadLocation = ReadLocation::HomeNode => {

@@ -59,8 +59,8 @@ model::settings_table! {
 }
 
 model::settings_table! {
-    /// A client's workload. A client represents many people and sends without waiting for answers (an open loop), unless
-    /// `closed_loop_users` is set.
+    /// A client's workload. A client represents many people and sends without waiting for answers (an open loop),
+    /// unless `closed_loop_users` is set.
     #[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
     pub struct Workload {
         pub requests_per_second: u32 = 100 => {
@@ -108,7 +108,7 @@ model::settings_table! {
             label: "Machines in use",
             help: "How many nodes of the first tier are called at first. The others are spares.",
         }
-        /// The health check for those nodes, if any.
+        /// The health check for the first tier's nodes, if any.
         pub health_check: Option<HealthCheck> = None => {
             key: "check", kind: List(ListKind::Optional),
             heading: "Health checks",

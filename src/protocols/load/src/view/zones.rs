@@ -20,7 +20,7 @@ pub(super) fn summary(run: &Measured<'_>) -> Summary {
     let figures = vec![
         saturating_figure("Machines", run.client.pool.joined_node_count()),
         saturating_figure("In rotation", run.client.outgoing_calls.routing.nodes_in_rotation.len()),
-        Figure { label, ..figure("% answered so far", answered).with_error_flag(answered < 99) },
+        Figure { label, ..saturating_figure("% answered so far", answered).with_error_flag(answered < 99) },
     ];
     let item = |nth| {
         let ZoneView { name, machines, .. } = zone(run, nth);

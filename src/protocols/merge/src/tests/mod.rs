@@ -7,7 +7,7 @@ use model::words::Describe as _;
 use protocol_clocks::Stamp;
 use sim::ProcessId;
 
-use super::command::Update::{AddListItem, IncrementCounter, RemoveListItem, SetRegister};
+use super::state::Update::{AddListItem, IncrementCounter, RemoveListItem, SetRegister};
 use super::state::{CrdtState, GCounterId};
 use super::*;
 

@@ -10,7 +10,7 @@ const FIELDS_MAX: usize = 12;
 /// The longest map that is shown whole when it changes.
 const WHOLE_MAP_BYTES: usize = 30;
 /// The most changes that a sentence tells.
-const CHANGES_TOLD: usize = 2;
+const CHANGES_LISTED_MAX: usize = 2;
 
 /// Compares two values of `this`: first the disk, then the memory.
 pub(super) fn compare(before: &Value, after: &Value) -> Vec<Field> {
@@ -67,7 +67,7 @@ pub(super) fn describe_changes(before: &Value, after: &Value) -> String {
     let disk = |this: &Value| this.get("disk").cloned().unwrap_or_default();
     let list_changes = |before: &Value, after: &Value, with_collections: bool| {
         let changes = changed_entries(before, after).filter(|(_, _, after)| with_collections || !after.is_collection());
-        changes.take(CHANGES_TOLD).map(describe_change).collect::<Vec<_>>().join(", and ")
+        changes.take(CHANGES_LISTED_MAX).map(describe_change).collect::<Vec<_>>().join(", and ")
     };
     match (list_changes(&disk(before), &disk(after), true), list_changes(before, after, false)) {
         (disk, _) if !disk.is_empty() => format!(" On disk, {disk}."),
