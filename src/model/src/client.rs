@@ -20,6 +20,11 @@ pub const QUEUED_REQUESTS_MAX: usize = 16;
 /// The keys of generated operations: the first client uses `x`, the second `y`, and so on.
 pub const GENERATED_OP_KEYS: [&str; 9] = ["x", "y", "z", "u", "v", "w", "p", "q", "r"];
 
+/// Returns the number of a valid scenario's clients, in the type of process ids.
+pub fn count(clients: &[ClientConfig]) -> u8 {
+    u8::try_from(clients.len()).expect("a scenario has few clients")
+}
+
 /// Returns whether two processes are linked in the usual topology. The nodes have the first ids and are fully
 /// connected. A client is linked only to those of the first `asked` nodes that it is near.
 pub fn are_linked(clients: &[ClientConfig], nodes: u8, asked: u8, a: ProcessId, b: ProcessId) -> bool {
@@ -30,7 +35,6 @@ pub fn are_linked(clients: &[ClientConfig], nodes: u8, asked: u8, a: ProcessId, 
     }
 }
 
-/// Whether a client has a link to a server.
 pub fn has_link_to_server(client: &ClientConfig, server: ProcessId) -> bool {
     client.linked_servers.is_empty() || client.linked_servers.contains(&server)
 }
@@ -118,7 +122,6 @@ pub struct Client {
     pub acked_ops: u32,
     /// The number of operations that it gave up on.
     pub timed_out_ops: u32,
-    /// The number of refused operations.
     pub refused_ops: u32,
     /// The server that completed the latest operation.
     pub last_answered_by: ProcessId,
@@ -152,9 +155,7 @@ pub struct Client {
 /// An operation that is waiting for its answer.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct PendingOp {
-    /// The operation's id.
     pub id: OpId,
-    /// The operation.
     pub op: Op,
     /// The start time, on the client's monotonic clock.
     pub started_at: Time,

@@ -8,12 +8,13 @@ use model::op::Op;
 use model::process::RoleHandler;
 use sim::{OpId, ProcessId};
 
-use crate::causal_history::{CausalHistory, StepRecord};
+use crate::causal_history::CausalHistory;
 use crate::config::ClocksConfig;
 use crate::message::{Message, MessageBody};
 use crate::note::Note;
 use crate::stamp::{Clock, Stamp};
-use crate::{Ctx, Member, Timer, vector_slot};
+use crate::step_record::StepRecord;
+use crate::{ClocksProcess, Ctx, Timer, vector_slot};
 
 #[derive(Clone, Debug)]
 pub struct Client {
@@ -50,7 +51,7 @@ impl Client {
     }
 }
 
-impl RoleHandler<Member> for Client {
+impl RoleHandler<ClocksProcess> for Client {
     fn start(&mut self, ctx: &mut Ctx<'_>) {
         self.base_client.start(ctx);
     }
@@ -84,7 +85,7 @@ impl RoleHandler<Member> for Client {
     }
 }
 
-impl ClientProtocol for Member {
+impl ClientProtocol for ClocksProcess {
     const NEXT_OP_TIMER: Timer = Timer::ClientNextOp;
     const RETRY_TIMER: Timer = Timer::ClientRetry;
     const GIVE_UP_TIMER: Timer = Timer::ClientGiveUp;

@@ -19,6 +19,7 @@ mod note;
 mod server;
 mod settings;
 mod stamp;
+mod step_record;
 mod store;
 mod system;
 mod view;
@@ -29,37 +30,32 @@ use std::sync::Arc;
 use model::scenario::ClientConfig;
 use sim::{Context, ProcessId, Protocol};
 
-use self::causal_history::StepRecord;
 use self::client::Client;
 use self::disk::ReplicaDisk;
 use self::invariants::{InvariantChecker, Violation};
 use self::message::{Message, MessageBody};
 use self::note::Note;
 use self::server::Replica;
+use self::step_record::StepRecord;
 use self::store::Version;
 pub use config::{BrokenClocksRules, ClocksConfig, ConcurrentWritePolicy, StampKind};
 pub use stamp::{Clock, Stamp};
 
 /// A process's interface to the simulator during one step.
-pub(crate) type Ctx<'a> = Context<'a, Member>;
+pub(crate) type Ctx<'a> = Context<'a, ClocksProcess>;
 
-/// The maximum number of replicas.
 pub const REPLICAS_MAX: usize = 9;
 
 /// The protocol. Process ids go to replicas first, then clients.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Clocks {
-    /// The number of replicas.
     pub replica_count: u8,
-    /// The clients.
     pub clients: Vec<ClientConfig>,
-    /// The settings.
     pub config: Arc<ClocksConfig>,
 }
 
-/// A process.
 #[derive(Clone, Debug)]
-pub enum Member {
+pub enum ClocksProcess {
     /// Holds the registers.
     Replica(Box<Replica>),
     /// Sends operations.
@@ -87,27 +83,29 @@ fn vector_slot(id: ProcessId, config: &ClocksConfig) -> ProcessId {
 }
 
 impl Protocol for Clocks {
-    type Process = Member;
+    type Process = ClocksProcess;
     type Monitor = InvariantChecker;
 
     const TIMERS: &[(&str, Timer)] = &Timer::NAMED;
 
     fn population(&self) -> u8 {
-        self.replica_count + u8::try_from(self.clients.len()).expect("a scenario has few clients")
+        self.replica_count + model::client::count(&self.clients)
     }
 
     fn disk(&self, _id: ProcessId) -> ReplicaDisk {
         ReplicaDisk::new_intact()
     }
 
-    fn boot(&self, id: ProcessId, disk: &ReplicaDisk) -> Member {
+    fn boot(&self, id: ProcessId, disk: &ReplicaDisk) -> ClocksProcess {
         let (population, config) = (self.population(), Arc::clone(&self.config));
         match id.0.checked_sub(self.replica_count) {
-            None => Member::Replica(Box::new(Replica::new(id, self.replica_count, population, config, disk.clone()))),
+            None => {
+                ClocksProcess::Replica(Box::new(Replica::new(id, self.replica_count, population, config, disk.clone())))
+            }
             Some(nth) => {
                 let nth = usize::from(nth);
                 let asking = model::client::Client::new(nth, self.replica_count, &self.clients[nth]);
-                Member::Client(Box::new(Client::new(id, population, config, asking)))
+                ClocksProcess::Client(Box::new(Client::new(id, population, config, asking)))
             }
         }
     }
@@ -122,8 +120,8 @@ impl Protocol for Clocks {
     }
 
     /// The role `replica` selects among the running replicas, in id order.
-    fn find(&self, role: &str, nth: u8, processes: &[Option<Member>]) -> Option<ProcessId> {
-        let replicas = processes.iter().flatten().filter_map(Member::replica);
+    fn find(&self, role: &str, nth: u8, processes: &[Option<ClocksProcess>]) -> Option<ProcessId> {
+        let replicas = processes.iter().flatten().filter_map(ClocksProcess::replica);
         replicas.map(Replica::id).nth(usize::from(nth)).filter(|_| role == "replica")
     }
 
@@ -138,10 +136,12 @@ impl Protocol for Clocks {
     }
 }
 
-model::impl_process!(Member { Replica => replica, Client }: Msg = Message, Timer = Timer, Disk = ReplicaDisk, Note = Note);
+model::impl_process!(
+    ClocksProcess { Replica => replica, Client }:
+    Msg = Message, Timer = Timer, Disk = ReplicaDisk, Note = Note
+);
 
-impl Member {
-    /// Returns the process's clock.
+impl ClocksProcess {
     pub fn clock(&self) -> &Clock {
         match self {
             Self::Replica(replica) => &replica.clock,

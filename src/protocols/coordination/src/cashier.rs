@@ -13,10 +13,11 @@ use model::process::RoleHandler;
 use sim::{ProcessId, Span};
 
 use self::CashierProgramStep as Step;
-use crate::command::{LOCK, child_key};
+use crate::command::LOCK;
+use crate::key::child_key;
 use crate::ledger::PAYOUT;
 use crate::store::{CallResult, ReadKind, StoreCall};
-use crate::{CoordinationConfig, Ctx, Member, Message, Note, ProcessIdLayout, Session, Timer};
+use crate::{CoordinationConfig, CoordinationProcess, Ctx, Message, Note, ProcessIdLayout, Session, Timer};
 
 #[derive(Clone, Debug)]
 pub struct Cashier {
@@ -105,7 +106,7 @@ impl Cashier {
     }
 }
 
-impl RoleHandler<Member> for Cashier {
+impl RoleHandler<CoordinationProcess> for Cashier {
     /// Staggers the cashiers' first rounds, starting after the first election.
     fn start(&mut self, ctx: &mut Ctx<'_>) {
         self.session.start(ctx);

@@ -1,7 +1,7 @@
 //! Cluster membership by gossip: SWIM with suspicion and Lifeguard, as HashiCorp's memberlist runs it on a LAN.
 //!
-//! Each node probes one other per interval (`probe`), keeps a list of who is alive (`membership`), and passes changes on
-//! (`broadcast`). It differs from memberlist in four ways:
+//! Each node probes one other per interval (`node::probe`), keeps a list of who is alive (`node::membership`), and
+//! passes changes on (`broadcast`). It differs from memberlist in four ways:
 //! - Dead members stay in the list. memberlist forgets them after 30 s, and Serf keeps a list of its own to reconnect.
 //! - A push-pull is answered after merging it, so that one exchange tells both sides, as it does once they have forgotten.
 //! - A helper sends its nack after 80 % of the probe timeout, so that it arrives in time. memberlist waits for all of it.
@@ -15,14 +15,13 @@
 mod broadcast;
 mod config;
 mod invariants;
-mod membership;
 mod message;
 mod node;
 mod note;
-mod probe;
 mod settings;
 mod stats;
 mod system;
+mod update;
 mod view;
 mod words;
 
@@ -39,7 +38,7 @@ use self::note::Note;
 pub use config::{BrokenGossipRules, GossipConfig};
 
 /// A process's interface to the simulator during one step.
-pub(crate) type Ctx<'a> = Context<'a, Member>;
+pub(crate) type Ctx<'a> = Context<'a, GossipProcess>;
 
 /// The protocol. Process ids go to nodes first, then clients.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -51,9 +50,8 @@ pub struct Gossip {
     has_scripted_crash: bool,
 }
 
-/// A process.
 #[derive(Clone, Debug)]
-pub enum Member {
+pub enum GossipProcess {
     /// A member of the cluster.
     Node(Box<Node>),
     /// A client. The cluster stores nothing, so it has nothing to ask for.
@@ -66,7 +64,7 @@ pub struct IdleClient {
     refused_ops: u32,
 }
 
-impl RoleHandler<Member> for IdleClient {
+impl RoleHandler<GossipProcess> for IdleClient {
     fn on_request(&mut self, op: Op, ctx: &mut Ctx<'_>) {
         self.refused_ops += 1;
         let id = OpId { client: ctx.id(), seq: self.refused_ops };
@@ -115,7 +113,7 @@ impl Gossip {
 }
 
 impl Protocol for Gossip {
-    type Process = Member;
+    type Process = GossipProcess;
     type Monitor = InvariantMonitor;
 
     const TIMERS: &[(&str, Timer)] = &Timer::NAMED;
@@ -124,11 +122,11 @@ impl Protocol for Gossip {
         self.node_count + self.client_count
     }
 
-    fn boot(&self, id: ProcessId, _disk: &NoDisk) -> Member {
+    fn boot(&self, id: ProcessId, _disk: &NoDisk) -> GossipProcess {
         if id.0 < self.node_count {
-            Member::Node(Box::new(Node::new(id, self.node_count, Arc::clone(&self.config))))
+            GossipProcess::Node(Box::new(Node::new(id, self.node_count, Arc::clone(&self.config))))
         } else {
-            Member::Client(Box::default())
+            GossipProcess::Client(Box::default())
         }
     }
 
@@ -141,7 +139,7 @@ impl Protocol for Gossip {
     }
 
     /// The role `member` selects among the running nodes, in id order.
-    fn find(&self, role: &str, nth: u8, processes: &[Option<Member>]) -> Option<ProcessId> {
+    fn find(&self, role: &str, nth: u8, processes: &[Option<GossipProcess>]) -> Option<ProcessId> {
         let running = self.node_ids().filter(|id| processes[id.index()].is_some());
         running.filter(|_| role == "member").nth(usize::from(nth))
     }
@@ -158,7 +156,10 @@ impl Protocol for Gossip {
     }
 }
 
-model::impl_process!(Member { Node => node, Client }: Msg = Packet, Timer = Timer, Disk = NoDisk, Note = Note);
+model::impl_process!(
+    GossipProcess { Node => node, Client }:
+    Msg = Packet, Timer = Timer, Disk = NoDisk, Note = Note
+);
 
 model::chunks!(Gossip);
 

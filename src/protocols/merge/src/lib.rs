@@ -31,18 +31,17 @@ use model::client::Client;
 use model::scenario::ClientConfig;
 use sim::{Context, ProcessId, Protocol};
 
-use self::command::Update;
 use self::disk::{ReplicaDisk, ReplicaDiskWrite};
 use self::invariants::{Invariant, InvariantMonitor, Violation};
 use self::message::Message;
 use self::note::Note;
 use self::server::{HandledUpdate, Replica};
+use self::state::Update;
 pub use config::{BrokenMergeRules, CapacityCheck, ListMerge, MergeConfig};
 
 /// A process's interface to the simulator during one step.
-pub(crate) type Ctx<'a> = Context<'a, Member>;
+pub(crate) type Ctx<'a> = Context<'a, MergeProcess>;
 
-/// The maximum number of replicas.
 pub const REPLICAS_MAX: usize = 9;
 
 /// The protocol. Process ids go to replicas first, then clients.
@@ -50,17 +49,14 @@ pub const REPLICAS_MAX: usize = 9;
 pub struct Merge {
     /// The replicas' names, which clients use to transfer places.
     pub replica_names: Arc<Vec<String>>,
-    /// The clients.
     pub clients: Vec<ClientConfig>,
-    /// The settings.
     pub config: Arc<MergeConfig>,
     /// The key that the scene and the figures are about.
     subject: String,
 }
 
-/// A process.
 #[derive(Clone, Debug)]
-pub enum Member {
+pub enum MergeProcess {
     /// Holds the values.
     Replica(Box<Replica>),
     /// Sends operations.
@@ -85,29 +81,28 @@ model::named_enum! {
 }
 
 impl Merge {
-    /// Returns the number of replicas.
     pub fn replica_count(&self) -> u8 {
         u8::try_from(self.replica_names.len()).expect("a valid scenario has few replicas")
     }
 }
 
 impl Protocol for Merge {
-    type Process = Member;
+    type Process = MergeProcess;
     type Monitor = InvariantMonitor;
 
     const TIMERS: &[(&str, Timer)] = &Timer::NAMED;
 
     fn population(&self) -> u8 {
-        self.replica_count() + u8::try_from(self.clients.len()).expect("a scenario has few clients")
+        self.replica_count() + model::client::count(&self.clients)
     }
 
-    fn boot(&self, id: ProcessId, disk: &ReplicaDisk) -> Member {
+    fn boot(&self, id: ProcessId, disk: &ReplicaDisk) -> MergeProcess {
         match id.index().checked_sub(self.replica_names.len()) {
             None => {
                 let (names, config) = (Arc::clone(&self.replica_names), Arc::clone(&self.config));
-                Member::Replica(Box::new(Replica::new(id, names, config, disk.clone())))
+                MergeProcess::Replica(Box::new(Replica::new(id, names, config, disk.clone())))
             }
-            Some(nth) => Member::Client(Box::new(Client::new(nth, self.replica_count(), &self.clients[nth]))),
+            Some(nth) => MergeProcess::Client(Box::new(Client::new(nth, self.replica_count(), &self.clients[nth]))),
         }
     }
 
@@ -121,8 +116,8 @@ impl Protocol for Merge {
     }
 
     /// The role `replica` selects among the running replicas, in id order.
-    fn find(&self, role: &str, nth: u8, processes: &[Option<Member>]) -> Option<ProcessId> {
-        let replicas = processes.iter().flatten().filter_map(Member::replica);
+    fn find(&self, role: &str, nth: u8, processes: &[Option<MergeProcess>]) -> Option<ProcessId> {
+        let replicas = processes.iter().flatten().filter_map(MergeProcess::replica);
         replicas.map(Replica::id).nth(usize::from(nth)).filter(|_| role == "replica")
     }
 
@@ -137,7 +132,10 @@ impl Protocol for Merge {
     }
 }
 
-model::impl_process!(Member { Replica => replica, Client }: Msg = Message, Timer = Timer, Disk = ReplicaDisk, Note = Note);
+model::impl_process!(
+    MergeProcess { Replica => replica, Client }:
+    Msg = Message, Timer = Timer, Disk = ReplicaDisk, Note = Note
+);
 
 model::chunks!(Merge);
 

@@ -9,8 +9,8 @@ use model::view::MessageShape;
 use model::view::legend::NodeMark;
 use sim::Action;
 
-use crate::command::{self, LIST};
-use crate::{Merge, MergeConfig};
+use crate::state::LIST;
+use crate::{Merge, MergeConfig, command};
 
 impl System for Merge {
     type Config = MergeConfig;
@@ -54,7 +54,7 @@ impl System for Merge {
         }
     }
 
-    fn random_config(dice: &mut SeededRng, _nodes: u8) -> MergeConfig {
-        MergeConfig { initial_escrow_shares: vec![dice.in_range(0, 9); 3], ..MergeConfig::default() }
+    fn random_config(rng: &mut SeededRng, _nodes: u8) -> MergeConfig {
+        MergeConfig { initial_escrow_shares: vec![rng.in_range(0, 9); 3], ..MergeConfig::default() }
     }
 }

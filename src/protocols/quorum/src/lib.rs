@@ -16,6 +16,7 @@ mod invariants;
 mod merkle;
 mod message;
 mod note;
+mod request;
 mod ring;
 mod server;
 mod settings;
@@ -35,33 +36,29 @@ use self::disk::DiskState;
 use self::invariants::InvariantChecker;
 use self::message::Message;
 use self::note::{Note, VersionSource};
+use self::request::RequestKind;
 use self::ring::Ring;
-use self::server::{RequestKind, Server};
+use self::server::Server;
 use self::version::Versions;
 pub use config::{BrokenQuorumRules, QuorumConfig, Versioning};
 
 /// The simulator context for one step of a process.
-pub(crate) type Ctx<'a> = Context<'a, Member>;
+pub(crate) type Ctx<'a> = Context<'a, QuorumProcess>;
 
 /// A cluster and its clients. Servers have the lowest ids.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Quorum {
-    /// The number of servers.
     pub server_count: u8,
-    /// The clients.
     pub clients: Vec<ClientConfig>,
     /// The display names of all processes.
     pub process_names: Names,
-    /// The settings.
     pub config: Arc<QuorumConfig>,
 }
 
-/// A process of the cluster.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub enum Member {
+pub enum QuorumProcess {
     /// A replica and coordinator.
     Server(Box<Server>),
-    /// A client.
     Client(Box<Client>),
 }
 
@@ -92,21 +89,23 @@ impl Quorum {
 }
 
 impl Protocol for Quorum {
-    type Process = Member;
+    type Process = QuorumProcess;
     type Monitor = InvariantChecker;
 
     const TIMERS: &[(&str, Timer)] = &Timer::NAMED;
 
     fn population(&self) -> u8 {
-        self.server_count + u8::try_from(self.clients.len()).expect("a scenario has few clients")
+        self.server_count + model::client::count(&self.clients)
     }
 
-    fn boot(&self, id: ProcessId, disk: &DiskState) -> Member {
+    fn boot(&self, id: ProcessId, disk: &DiskState) -> QuorumProcess {
         match id.0.checked_sub(self.server_count) {
-            None => Member::Server(Box::new(Server::new(id, self.ring(), Arc::clone(&self.config), disk.clone()))),
+            None => {
+                QuorumProcess::Server(Box::new(Server::new(id, self.ring(), Arc::clone(&self.config), disk.clone())))
+            }
             Some(nth) => {
                 let nth = usize::from(nth);
-                Member::Client(Box::new(Client::new(nth, self.server_count, &self.clients[nth])))
+                QuorumProcess::Client(Box::new(Client::new(nth, self.server_count, &self.clients[nth])))
             }
         }
     }
@@ -121,8 +120,8 @@ impl Protocol for Quorum {
     }
 
     /// The only role is `server`: the running servers, in id order.
-    fn find(&self, role: &str, nth: u8, processes: &[Option<Member>]) -> Option<ProcessId> {
-        let servers = processes.iter().flatten().filter_map(Member::as_server);
+    fn find(&self, role: &str, nth: u8, processes: &[Option<QuorumProcess>]) -> Option<ProcessId> {
+        let servers = processes.iter().flatten().filter_map(QuorumProcess::as_server);
         if role == "server" { servers.map(Server::id).nth(usize::from(nth)) } else { None }
     }
 
@@ -144,7 +143,10 @@ impl Protocol for Quorum {
     }
 }
 
-model::impl_process!(Member { Server => as_server, Client }: Msg = Message, Timer = Timer, Disk = DiskState, Note = Note);
+model::impl_process!(
+    QuorumProcess { Server => as_server, Client }:
+    Msg = Message, Timer = Timer, Disk = DiskState, Note = Note
+);
 
 model::chunks!(Quorum);
 

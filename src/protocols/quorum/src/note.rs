@@ -7,8 +7,8 @@ use model::collections::members::Members;
 use model::op::{Admin, Op};
 use sim::{OpId, ProcessId};
 
-use super::server::RequestKind;
-use super::version::Versions;
+use crate::request::RequestKind;
+use crate::version::Versions;
 
 /// The way a version reached a server, with the sender.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
@@ -19,7 +19,7 @@ pub enum VersionSource {
     AntiEntropy(ProcessId),
 }
 
-/// What a request's responders stored or returned. The messages already say so, so it adds nothing to a trace's hash.
+/// The versions that a request's responders stored or returned. The messages already hold them, so they aren't hashed.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Responses(pub RequestKind);
 

@@ -10,7 +10,7 @@ use crate::interpreter::ScriptError;
 use crate::limits::CLIENTS;
 use crate::service::Request;
 use crate::value::missing_items;
-use crate::{Client, Cluster, Member, Value};
+use crate::{Client, Cluster, ScriptsProcess, Value};
 
 /// A broken invariant.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
@@ -23,7 +23,7 @@ pub enum Violation {
     Error { node: ProcessId, error: ScriptError },
 }
 
-/// What is wrong with an item in a list of orders.
+/// The defect of an item in a list of orders.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum ListMistake {
     /// The item is the whole answer, which is no array.
@@ -53,7 +53,7 @@ struct Linearization {
     answers: [Option<Value>; CLIENTS],
 }
 
-/// What the monitor knows of a client.
+/// The monitor's record of a client.
 #[derive(Clone, Debug, Default)]
 struct Seen {
     started: u32,
@@ -165,13 +165,19 @@ fn add_new<T: PartialEq>(all: &mut Vec<T>, item: T) {
     }
 }
 
-impl Monitor<Member> for InvariantMonitor {
+impl Monitor<ScriptsProcess> for InvariantMonitor {
     type Violation = Violation;
 
-    fn observe(&mut self, _at: Time, who: ProcessId, processes: &[Option<Member>], violations: &mut Vec<Violation>) {
+    fn observe(
+        &mut self,
+        _at: Time,
+        who: ProcessId,
+        processes: &[Option<ScriptsProcess>],
+        violations: &mut Vec<Violation>,
+    ) {
         let found = match &processes[who.index()] {
-            Some(Member::Client(client)) => self.observe_client(who, client),
-            Some(Member::Node(node)) => node.error.clone().map(|error| Violation::Error { node: who, error }),
+            Some(ScriptsProcess::Client(client)) => self.observe_client(who, client),
+            Some(ScriptsProcess::Node(node)) => node.error.clone().map(|error| Violation::Error { node: who, error }),
             None => None,
         };
         violations.extend(found.filter(|violation| violation.mark_reported(&mut self.reported)));

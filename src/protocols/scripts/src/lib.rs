@@ -36,7 +36,7 @@ pub use invariants::NO_ERRORS;
 pub use service::Service;
 
 /// A process's interface to the simulator during one step.
-pub(crate) type Ctx<'a> = Context<'a, Member>;
+pub(crate) type Ctx<'a> = Context<'a, ScriptsProcess>;
 
 /// The protocol.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -45,7 +45,7 @@ pub struct Scripts {
     clients: Vec<ClientConfig>,
 }
 
-/// What every process knows of the run.
+/// The facts about the run that every process knows.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Cluster {
     node_count: u8,
@@ -53,16 +53,14 @@ pub(crate) struct Cluster {
     config: Arc<ScriptsConfig>,
 }
 
-/// A process.
 #[derive(Clone, Debug)]
-pub enum Member {
+pub enum ScriptsProcess {
     /// Runs the script.
     Node(Box<Node>),
     /// Sends requests, and repeats them until they are answered.
     Client(Box<Client>),
 }
 
-/// What travels over links.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Message {
     /// A client's `req`.
@@ -73,7 +71,7 @@ pub enum Message {
     Peer(Value),
 }
 
-/// What processes tell the trace.
+/// An event that a process adds to the trace.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Note {
     /// A node has run a handler.
@@ -96,7 +94,7 @@ pub enum Timer {
 }
 
 impl Protocol for Scripts {
-    type Process = Member;
+    type Process = ScriptsProcess;
     type Monitor = InvariantMonitor;
 
     const TIMERS: &[(&str, Timer)] =
@@ -106,10 +104,12 @@ impl Protocol for Scripts {
         self.cluster.node_count + self.cluster.client_count
     }
 
-    fn boot(&self, id: ProcessId, disk: &DiskState) -> Member {
+    fn boot(&self, id: ProcessId, disk: &DiskState) -> ScriptsProcess {
         match id.0.checked_sub(self.cluster.node_count) {
-            Some(nth) => Member::Client(Box::new(Client::new(nth, &self.clients[usize::from(nth)], &self.cluster))),
-            None => Member::Node(Box::new(Node::new(self.cluster.clone(), disk))),
+            Some(nth) => {
+                ScriptsProcess::Client(Box::new(Client::new(nth, &self.clients[usize::from(nth)], &self.cluster)))
+            }
+            None => ScriptsProcess::Node(Box::new(Node::new(self.cluster.clone(), disk))),
         }
     }
 
@@ -121,7 +121,7 @@ impl Protocol for Scripts {
         model::client::are_linked(&self.clients, self.cluster.node_count, self.cluster.node_count, a, b)
     }
 
-    fn find(&self, _role: &str, _nth: u8, _processes: &[Option<Member>]) -> Option<ProcessId> {
+    fn find(&self, _role: &str, _nth: u8, _processes: &[Option<ScriptsProcess>]) -> Option<ProcessId> {
         None
     }
 
@@ -135,7 +135,8 @@ impl Protocol for Scripts {
 }
 
 model::impl_process!(
-    Member { Node => node, Client => client }: Msg = Message, Timer = Timer, Disk = DiskState, Note = Note
+    ScriptsProcess { Node => node, Client => client }:
+    Msg = Message, Timer = Timer, Disk = DiskState, Note = Note
 );
 
 model::chunks!(Scripts);

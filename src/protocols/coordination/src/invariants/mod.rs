@@ -11,9 +11,10 @@ use sim::{Monitor, ProcessId, Time};
 
 use crate::cashier::CashierProgramStep;
 use crate::command::LOCK;
-use crate::ledger::{LedgerState, OPENING_BALANCE, PAYOUT};
+use crate::disk::{LedgerState, OPENING_BALANCE};
+use crate::ledger::PAYOUT;
 use crate::store::Store;
-use crate::{Cashier, CoordinationConfig, Member, ProcessIdLayout, Server, Session};
+use crate::{Cashier, CoordinationConfig, CoordinationProcess, ProcessIdLayout, Server, Session};
 
 pub(crate) use shop_stats::ShopStats;
 
@@ -112,12 +113,18 @@ impl InvariantMonitor {
 /// Reports a violation, given the fields of [`Violation`] in order.
 type Report<'a> = &'a mut dyn FnMut(Invariant, ProcessId, i64, i64);
 
-impl Monitor<Member> for InvariantMonitor {
+impl Monitor<CoordinationProcess> for InvariantMonitor {
     type Violation = Violation;
 
-    fn observe(&mut self, at: Time, who: ProcessId, processes: &[Option<Member>], violations: &mut Vec<Violation>) {
+    fn observe(
+        &mut self,
+        at: Time,
+        who: ProcessId,
+        processes: &[Option<CoordinationProcess>],
+        violations: &mut Vec<Violation>,
+    ) {
         self.shop_stats.observe(at, who, processes);
-        let Some(member) = &processes[who.index()] else {
+        let Some(process) = &processes[who.index()] else {
             self.observed[who.index()] = Observed::default();
             return;
         };
@@ -127,19 +134,19 @@ impl Monitor<Member> for InvariantMonitor {
                 violations.push(Violation { invariant, process, observed_value, conflicting_value });
             }
         };
-        match member {
-            Member::Server(server) => self.check_server(at, who, server, report),
-            Member::Cashier(cashier) => self.check_cashier(who, cashier, report),
-            Member::Ledger(book) => self.check_book(who, &book.state, report),
-            Member::Shop(_) | Member::Client(_) => {}
+        match process {
+            CoordinationProcess::Server(server) => self.check_server(at, who, server, report),
+            CoordinationProcess::Cashier(cashier) => self.check_cashier(who, cashier, report),
+            CoordinationProcess::Ledger(book) => self.check_book(who, &book.state, report),
+            CoordinationProcess::Shop(_) | CoordinationProcess::Client(_) => {}
         }
-        if let Some(session) = member.session() {
+        if let Some(session) = process.session() {
             self.check_session(who, session, report);
         }
         self.reported = reported;
     }
 
-    fn pauses(&mut self, at: Time, who: ProcessId, paused: bool, processes: &[Option<Member>]) {
+    fn pauses(&mut self, at: Time, who: ProcessId, paused: bool, processes: &[Option<CoordinationProcess>]) {
         self.shop_stats.pauses(at, who, paused, processes);
     }
 

@@ -13,7 +13,7 @@ use sim::{Action, ProcessId, Span};
 
 use crate::broadcast::BroadcastQueue;
 use crate::config::{push_pull_interval, retransmit_limit};
-use crate::membership::{Status, Update};
+use crate::update::{Status, Update};
 use crate::{Body, Gossip, GossipConfig, Packet, Timer};
 
 /// The first of ten nodes.
@@ -179,7 +179,7 @@ fn the_count_of_the_unaware_follows_the_lists_through_pauses_and_restarts() {
             .processes()
             .iter()
             .flatten()
-            .filter_map(crate::Member::node)
+            .filter_map(crate::GossipProcess::node)
             .filter(|it| stats.healthy.contains(it.id));
         let unaware = healthy.filter(|node| node.status_of(crashed).belief != Dead).count();
         assert_eq!(usize::from(stats.count_unaware()), unaware, "at {at} ms");

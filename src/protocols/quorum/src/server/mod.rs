@@ -15,15 +15,14 @@ use model::op::{Admin, Key};
 use model::process::RoleHandler;
 use sim::{Disk as _, OpId, ProcessId};
 
-use super::disk::{DiskState, DiskWrite};
-use super::message::Message;
-use super::note::Note;
-use super::ring::Ring;
-use super::version::{Version, Versions};
-use super::{Ctx, QuorumConfig, Timer};
-use crate::Member;
+use crate::disk::{DiskState, DiskWrite};
+use crate::message::Message;
+use crate::note::Note;
+use crate::ring::Ring;
+use crate::version::{Version, Versions};
+use crate::{Ctx, QuorumConfig, QuorumProcess, Timer};
 
-pub(crate) use coordinator::{PendingRequest, RequestKind, ResponseSlot};
+pub(crate) use coordinator::{ExpectedResponse, PendingRequest};
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Server {
@@ -74,7 +73,7 @@ impl Server {
     }
 }
 
-impl RoleHandler<Member> for Server {
+impl RoleHandler<QuorumProcess> for Server {
     /// Starts anti-entropy at a random offset, so that servers do not all run it at once.
     fn start(&mut self, ctx: &mut Ctx<'_>) {
         let has_peers = !self.ring.peers_sharing_keys(self.id).is_empty();

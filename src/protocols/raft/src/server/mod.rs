@@ -29,7 +29,7 @@ use crate::log::{Command, Entry};
 use crate::membership::{ConfigurationEntry, ConfigurationHistory, Membership};
 use crate::message::Message;
 use crate::note::Note;
-use crate::{Ctx, Member, RaftConfig, Timer};
+use crate::{Ctx, RaftConfig, RaftProcess, Timer};
 
 pub use state::Role;
 pub(crate) use state::{
@@ -40,7 +40,6 @@ pub(crate) use state::{
 /// The delay between a write and its fsync with `ack_before_fsync`.
 pub(crate) const FLUSH_AFTER: Span = Span::from_millis(10);
 
-/// A server.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Server {
     /// "Persistent state on all servers": what is, or is about to be, on its disk.
@@ -79,7 +78,7 @@ impl Server {
     }
 }
 
-impl RoleHandler<Member> for Server {
+impl RoleHandler<RaftProcess> for Server {
     /// Servers start as followers (§5.2). Before a crash, the server may have backed a leader's lease and has forgotten
     /// when (thesis §6.4.1), so it refuses votes as if it had just heard from a leader.
     fn start(&mut self, ctx: &mut Ctx<'_>) {
@@ -233,12 +232,10 @@ impl Server {
 
 /// Helpers shared by the handlers.
 impl Server {
-    /// Its id.
     pub fn id(&self) -> ProcessId {
         self.id
     }
 
-    /// Whether it leads.
     pub fn is_leader(&self) -> bool {
         matches!(self.role, Role::Leader(_))
     }

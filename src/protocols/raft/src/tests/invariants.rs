@@ -16,7 +16,7 @@ const CLIENT: ProcessId = ProcessId(9);
 /// A cluster whose messages wait until the test delivers them.
 struct Cluster {
     raft: Raft,
-    members: Vec<Option<Member>>,
+    members: Vec<Option<RaftProcess>>,
     disks: Vec<PersistentState>,
     waiting: VecDeque<(ProcessId, ProcessId, Message)>,
     monitor: InvariantChecker,
@@ -42,10 +42,10 @@ impl Cluster {
         cluster
     }
 
-    fn step(&mut self, who: ProcessId, input: impl FnOnce(&mut Member, &mut Context<'_, Member>)) {
+    fn step(&mut self, who: ProcessId, input: impl FnOnce(&mut RaftProcess, &mut Context<'_, RaftProcess>)) {
         self.steps += 1;
-        let member = self.members[who.index()].as_mut().unwrap();
-        for effect in testing::step(member, who, Time(self.steps), input) {
+        let process = self.members[who.index()].as_mut().unwrap();
+        for effect in testing::step(process, who, Time(self.steps), input) {
             match effect {
                 Effect::Write(write) => self.disks[who.index()].apply(&write),
                 Effect::Send { to, msg } => self.waiting.push_back((who, to, msg)),
@@ -61,13 +61,13 @@ impl Cluster {
 
     /// Lets the election timer run out, so many times.
     fn times_out(&mut self, who: ProcessId, times: usize) {
-        (0..times).for_each(|_| self.step(who, |member, ctx| member.on_timer(Timer::Election, ctx)));
+        (0..times).for_each(|_| self.step(who, |process, ctx| process.on_timer(Timer::Election, ctx)));
     }
 
     fn is_asked(&mut self, who: ProcessId, seq: u32) {
         let op = Op::Put { key: "x".into(), value: seq.to_string() };
         let message = Message::ClientRequest { id: OpId { client: CLIENT, seq }, op: op.into() };
-        self.step(who, |member, ctx| member.on_message(CLIENT, message, ctx));
+        self.step(who, |process, ctx| process.on_message(CLIENT, message, ctx));
     }
 
     /// Delivers what waits from one server to another, and then what waits back, so many times.
@@ -77,7 +77,7 @@ impl Cluster {
                 self.waiting.drain(..).partition(|&(f, t, _)| (f, t) == (from, to));
             self.waiting = later;
             for (_, _, message) in now {
-                self.step(to, |member, ctx| member.on_message(from, message, ctx));
+                self.step(to, |process, ctx| process.on_message(from, message, ctx));
             }
         }
     }
@@ -94,16 +94,16 @@ impl Cluster {
 
     fn restart(&mut self, who: ProcessId) {
         self.members[who.index()] = Some(self.raft.boot(who, &self.disks[who.index()]));
-        self.step(who, Member::start);
+        self.step(who, RaftProcess::start);
     }
 
     fn leads(&self, who: ProcessId) -> bool {
-        self.members[who.index()].as_ref().and_then(Member::server).unwrap().is_leader()
+        self.members[who.index()].as_ref().and_then(RaftProcess::server).unwrap().is_leader()
     }
 
     /// Reaches into a server's memory.
     fn tamper(&mut self, who: ProcessId, change: impl FnOnce(&mut Server)) {
-        let Some(Member::Server(server)) = &mut self.members[who.index()] else { panic!("it runs") };
+        let Some(RaftProcess::Server(server)) = &mut self.members[who.index()] else { panic!("it runs") };
         change(server);
         self.observe(who);
     }
@@ -256,7 +256,7 @@ fn a_commit_index_that_falls_is_detected_unless_a_crash_took_it() {
     let mut cluster = Cluster::new(1, BrokenRaftRules::default());
     cluster.times_out(A, 1);
     assert!(cluster.leads(A));
-    let commit = cluster.members[0].as_ref().and_then(Member::server).unwrap().volatile.commit_index;
+    let commit = cluster.members[0].as_ref().and_then(RaftProcess::server).unwrap().volatile.commit_index;
     assert_eq!(commit, 2, "it is alone and commits at once");
     cluster.crash(A);
     cluster.restart(A);
@@ -305,7 +305,7 @@ fn a_read_that_misses_what_was_committed_before_it_was_asked_for_is_detected() {
         cluster.members.push(Some(cluster.raft.boot(client, &PersistentState::default())));
         cluster.disks.push(PersistentState::default());
         cluster.times_out(A, 1);
-        cluster.step(client, |member, ctx| member.on_request(Op::Get { key: "x".into() }, ctx));
+        cluster.step(client, |process, ctx| process.on_request(Op::Get { key: "x".into() }, ctx));
         let id = OpId { client, seq };
         cluster.tamper(A, |server| {
             server.volatile.reads_served_this_step.push(ServedRead { id, mode, applied_index: through });
