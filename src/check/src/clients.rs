@@ -1,6 +1,6 @@
-//! What a run's clients asked and were told, as a history for [`crate::history`].
+//! Converts a run's client operations into a [`History`] for the consistency checkers.
 //!
-//! It is the way from the one to the other and judges nothing itself. It knows no server: only what clients saw.
+//! The history contains only what clients observed, and nothing about the servers' state.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -10,41 +10,40 @@ use sim::{EventId, ProcessId, Time};
 
 use crate::history::{Datum, Event, Function, History, Kind, Level, Limits, Options, Recorder, Report, judge};
 
-/// The most operations that are judged. A page does that between two frames.
+/// The longest history that [`ClientHistory::check`] accepts. The page runs that check between two frames.
 pub const OPS_MAX: usize = 400;
-/// What each search may take: a few milliseconds.
+/// The budget for each search, which amounts to a few milliseconds.
 pub const LIMITS: Limits = Limits { steps: 20_000, bytes: 16 << 20 };
 
-/// The history of a run's clients up to a moment.
+/// The operations of a run's clients up to a given time.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct ClientHistory {
-    /// The history. Its times are in µs.
+    /// Timestamps are in µs.
     pub history: History,
-    /// By operation of the history: which of the records it is of.
+    /// For each operation in the history, the index of its [`OpRecord`].
     pub records: Vec<usize>,
-    /// Whether somebody took from a number, which no model speaks of.
-    takes: bool,
+    /// Whether there is an [`Op::Take`], which the consistency models don't define.
+    has_take_ops: bool,
 }
 
-/// One of the two events of an operation.
-struct Happened {
+/// The invocation or the completion of an operation.
+struct OpEvent {
     at: Time,
     event: EventId,
-    record: usize,
+    record_index: usize,
     process: String,
     kind: Kind,
 }
 
 impl ClientHistory {
-    /// What the records tell up to a moment. `name` says what a client is called.
+    /// Builds the history up to and including `until`.
     ///
-    /// A client that does not learn what became of an operation goes on as another process of the same name: what it
-    /// asked may still take effect while it does other things.
+    /// After an operation with an unknown outcome, its client continues as a new process with the same name, because
+    /// that operation may still take effect later.
     ///
-    /// Events are in the order in which they happened, which a run knows also of those at one moment: who asks after an
-    /// answer has come asks later, though the clock shows the same time.
-    pub fn of(records: &[OpRecord], until: Time, name: &dyn Fn(ProcessId) -> String) -> Self {
-        let appended: BTreeSet<&str> = records
+    /// Events are in trace order, which also orders those that share a timestamp.
+    pub fn of(records: &[OpRecord], until: Time, client_name: &dyn Fn(ProcessId) -> String) -> Self {
+        let appended_keys: BTreeSet<&str> = records
             .iter()
             .filter_map(|record| match &record.op {
                 Op::Append { key, .. } => Some(key.as_str()),
@@ -52,85 +51,85 @@ impl ClientHistory {
             })
             .collect();
         let mut recorder = Recorder::new();
-        let mut placed = Vec::new();
-        for happened in happened(records, until) {
-            let record = &records[happened.record];
-            let Some(asked) = asked(&record.op, &appended) else { continue };
-            let value = match (happened.kind, &record.completion) {
-                (Kind::Ok, Some((_, Outcome::Value(found)))) => datum(found.as_deref(), asked.text),
-                // Nobody wrote several values at once: such a history is none of registers, whatever the order.
+        let mut record_indexes = Vec::new();
+        for op_event in op_events(records, until) {
+            let record = &records[op_event.record_index];
+            let Some(invocation) = to_invocation(&record.op, &appended_keys) else { continue };
+            let value = match (op_event.kind, &record.completion) {
+                (Kind::Ok, Some((_, Outcome::Value(value)))) => to_datum(value.as_deref(), invocation.is_text),
+                // No write stores a list, so a read that returns siblings fails every register model.
                 (Kind::Ok, Some((_, Outcome::Siblings(values)))) => {
-                    Datum::List(values.iter().map(|value| datum(value.as_deref(), asked.text)).collect())
+                    Datum::List(values.iter().map(|value| to_datum(value.as_deref(), invocation.is_text)).collect())
                 }
                 (Kind::Ok, Some((_, Outcome::ConditionFailed(_)))) => Datum::Bool(false),
-                (Kind::Ok, Some((_, Outcome::Written))) if asked.function == Function::Cas => Datum::Bool(true),
-                _ => asked.value,
+                (Kind::Ok, Some((_, Outcome::Written))) if invocation.function == Function::Cas => Datum::Bool(true),
+                _ => invocation.value,
             };
             let event = Event {
-                process: happened.process,
-                kind: happened.kind,
-                function: asked.function,
-                key: Datum::Text(asked.key),
+                process: op_event.process,
+                kind: op_event.kind,
+                function: invocation.function,
+                key: Datum::Text(invocation.key),
                 value,
-                time: Some(happened.at.0),
+                time: Some(op_event.at.0),
             };
-            let line = u32::try_from(happened.record + 1).unwrap_or(u32::MAX);
-            // A client does one thing after another, and is answered what it asked: there is nothing to refuse.
-            if recorder.take(line, event).is_ok() && happened.kind == Kind::Invoke {
-                placed.push(happened.record);
+            let line = u32::try_from(op_event.record_index + 1).unwrap_or(u32::MAX);
+            // A session has one operation open at a time, so the recorder has no reason to reject an event.
+            if recorder.take(line, event).is_ok() && op_event.kind == Kind::Invoke {
+                record_indexes.push(op_event.record_index);
             }
         }
         let history = recorder.finish().renamed(&|process| {
-            let id = process.split(SESSION).next().and_then(|id| id.parse().ok()).map_or(ProcessId(0), ProcessId);
-            name(id)
+            let id =
+                process.split(SESSION_SEPARATOR).next().and_then(|id| id.parse().ok()).map_or(ProcessId(0), ProcessId);
+            client_name(id)
         });
-        let takes = records.iter().any(|record| record.invoked_at <= until && matches!(record.op, Op::Take { .. }));
-        Self { history, records: placed, takes }
+        let has_take_ops =
+            records.iter().any(|record| record.invoked_at <= until && matches!(record.op, Op::Take { .. }));
+        Self { history, records: record_indexes, has_take_ops }
     }
 
-    /// Judges it by these models, within [`LIMITS`].
+    /// Checks the history against each of `levels`, within [`LIMITS`].
     ///
     /// # Errors
-    /// Why it is not judged, such as `there are more than 400 operations`.
+    /// Returns the reason if it can't be checked, such as `there are more than 400 operations`.
     pub fn judge(&self, levels: &[Level]) -> Result<Report, String> {
-        if !self.takes && self.history.ops().len() > OPS_MAX {
+        if !self.has_take_ops && self.history.ops().len() > OPS_MAX {
             return Err(["there are more than ", &OPS_MAX.to_string(), " operations"].concat());
         }
-        self.judge_within(levels, LIMITS)
+        self.check_with_limits(levels, LIMITS)
     }
 
-    /// Judges it however long it is, within other limits.
-    ///
-    /// # Errors
-    /// Why it is not judged.
-    pub fn judge_within(&self, levels: &[Level], limits: Limits) -> Result<Report, String> {
-        if self.takes {
-            return Err("the models do not speak of taking from a number".to_owned());
+    /// Like [`Self::check`], with a custom search budget and no limit on the history's length.
+    pub fn check_with_limits(&self, levels: &[Level], limits: Limits) -> Result<Report, String> {
+        if self.has_take_ops {
+            return Err("the consistency models don't define `take`".to_owned());
         }
         let options = Options { limits, ..Options::default() };
         judge(&self.history, levels, options).map_err(|_| "it is not the history of a store".to_owned())
     }
 }
 
-/// What parts a client's number from that of its session.
-const SESSION: char = ' ';
+/// Separates the client id from the session number in a temporary process name, such as `3 0`.
+const SESSION_SEPARATOR: char = ' ';
 
-/// The events of operations up to a moment, in their order.
-fn happened(records: &[OpRecord], until: Time) -> Vec<Happened> {
-    // By client: how often it has gone on as another process, and whether it has to.
-    let mut clients: BTreeMap<ProcessId, (u32, bool)> = BTreeMap::new();
-    let mut all = Vec::new();
-    for (place, record) in records.iter().enumerate().filter(|(_, record)| record.invoked_at <= until) {
+/// Returns the invocations and completions up to `until`, in trace order.
+fn op_events(records: &[OpRecord], until: Time) -> Vec<OpEvent> {
+    // For each client: its current session, and whether its last operation is still open.
+    let mut sessions: BTreeMap<ProcessId, (u32, bool)> = BTreeMap::new();
+    let mut events = Vec::new();
+    for (record_index, record) in records.iter().enumerate().filter(|(_, record)| record.invoked_at <= until) {
         if matches!(record.op, Op::Admin(_)) {
             continue;
         }
-        let (session, open) = clients.entry(record.id.client).or_default();
-        *session += u32::from(*open);
+        let (session, has_open_op) = sessions.entry(record.id.client).or_default();
+        *session += u32::from(*has_open_op);
         let process = [&record.id.client.0.to_string(), " ", &session.to_string()].concat();
-        let mut add = |at, event, kind| all.push(Happened { at, event, record: place, process: process.clone(), kind });
+        let mut add =
+            |at, event, kind| events.push(OpEvent { at, event, record_index, process: process.clone(), kind });
         add(record.invoked_at, record.invoke_event, Kind::Invoke);
         match (&record.completion, record.completion_event) {
-            (Some((at, outcome)), Some(ended)) if *at <= until => {
+            (Some((at, outcome)), Some(completion_event)) if *at <= until => {
                 let kind = match outcome {
                     Outcome::Unknown => Kind::Info,
                     Outcome::Refused => Kind::Fail,
@@ -138,46 +137,46 @@ fn happened(records: &[OpRecord], until: Time) -> Vec<Happened> {
                         Kind::Ok
                     }
                 };
-                add(*at, ended, kind);
-                *open = kind == Kind::Info;
+                add(*at, completion_event, kind);
+                *has_open_op = kind == Kind::Info;
             }
-            _ => *open = true,
+            _ => *has_open_op = true,
         }
     }
-    all.sort_unstable_by_key(|happened| happened.event);
-    all
+    events.sort_unstable_by_key(|op_event| op_event.event);
+    events
 }
 
-/// An operation in the words of a history.
-struct Asked {
+/// An [`Op`] in the vocabulary of histories.
+struct Invocation {
     function: Function,
     key: String,
     value: Datum,
-    /// Whether the key's values are text, since something is appended to them.
-    text: bool,
+    /// Whether the key is ever appended to, in which case its values are never parsed as numbers.
+    is_text: bool,
 }
 
-fn asked(op: &Op, appended: &BTreeSet<&str>) -> Option<Asked> {
-    let text = op.key().is_some_and(|key| appended.contains(key));
-    let of = |value: &str| datum(Some(value), text);
+fn to_invocation(op: &Op, appended_keys: &BTreeSet<&str>) -> Option<Invocation> {
+    let is_text = op.key().is_some_and(|key| appended_keys.contains(key));
+    let convert = |value: &str| to_datum(Some(value), is_text);
     let (function, key, value) = match op {
-        Op::Put { key, value } => (Function::Write, key, of(value)),
+        Op::Put { key, value } => (Function::Write, key, convert(value)),
         Op::Get { key } | Op::Read { key, .. } => (Function::Read, key, Datum::Nil),
-        Op::Append { key, value } => (Function::Append, key, of(value)),
+        Op::Append { key, value } => (Function::Append, key, convert(value)),
         Op::Cas { key, expected, value } => {
-            (Function::Cas, key, Datum::List(vec![datum(expected.as_deref(), text), of(value)]))
+            (Function::Cas, key, Datum::List(vec![to_datum(expected.as_deref(), is_text), convert(value)]))
         }
         Op::Delete { key } => (Function::Write, key, Datum::Nil),
         Op::Take { .. } | Op::Admin(_) => return None,
     };
-    Some(Asked { function, key: key.clone(), value, text })
+    Some(Invocation { function, key: key.clone(), value, is_text })
 }
 
-/// A value as a history has it: a number where it reads as one, so that sentences do without quotes.
-fn datum(value: Option<&str>, text: bool) -> Datum {
+/// Converts a value. Integers become [`Datum::Int`], so that explanations print them without quotes.
+fn to_datum(value: Option<&str>, is_text: bool) -> Datum {
     let Some(value) = value else { return Datum::Nil };
     match value.parse::<i64>() {
-        Ok(number) if !text && number.to_string() == value => Datum::Int(number),
+        Ok(number) if !is_text && number.to_string() == value => Datum::Int(number),
         _ => Datum::Text(value.to_owned()),
     }
 }

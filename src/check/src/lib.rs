@@ -1,9 +1,16 @@
-//! Verdicts over runs: typed predicates for claims and goals, judged on the neutral [`registry::Run`].
+//! Checks simulated runs and recorded histories.
 //!
-//! It knows no protocol by name and no page.
+//! - [`predicate`] is the language of claims and challenge goals. [`Predicate::evaluate`] returns a [`Finding`], and
+//!   [`progress`] tracks a challenge's goals over time.
+//! - [`measure`] computes the numbers that lessons quote.
+//! - [`hunt`] searches random fault schedules for a run that breaks a promise, and shrinks it.
+//! - [`history`] and [`transactions`] check consistency and isolation. [`clients`] extracts a history from a run.
+//!
+//! Runs are accessed only through [`registry::Run`], so nothing here depends on a particular protocol.
 
 pub mod clients;
-pub mod facts;
+mod facts;
+mod finding;
 pub mod history;
 pub mod hunt;
 pub mod measure;
@@ -13,7 +20,7 @@ pub mod stop;
 pub mod transactions;
 
 pub use clients::ClientHistory;
-pub use facts::{Finding, Meter, Unit};
-pub use predicate::{Gauge, Goal, NodeGauge, Part, Predicate, SpanText};
+pub use finding::{Finding, Meter, Unit};
+pub use predicate::{ClaimedRole, Gauge, Goal, NodeGauge, Predicate, SpanText};
 pub use progress::{Mark, Progress};
 pub use stop::Stop;

@@ -1,5 +1,4 @@
-//! Measuring: a number that a run shows at one moment, for a text to quote. Neutral quantities only, in the words of
-//! the predicates that judge them.
+//! Numbers that a lesson's text can quote from a run. Each is named after the predicate that tests it.
 
 use core::str::FromStr;
 
@@ -9,49 +8,46 @@ use sim::Span;
 use crate::facts::Facts;
 use crate::predicate::{Gauge, NodeGauge, Predicate, SpanText};
 
-/// What to measure.
+/// A quantity to read from a run at its cursor. Totals and maximums cover the run up to the cursor.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Measure {
-    /// How many running nodes believe that they lead, now.
+    /// The number of running nodes that consider themselves leader.
     Leaders,
-    /// How many epochs have had a leader, up to now.
+    /// The number of epochs that have had a leader.
     Elections,
-    /// How many operations have been answered, up to now.
+    /// The number of operations that have been answered.
     Acknowledged,
-    /// The longest time without a leader, up to now.
+    /// The longest period without a leader.
     NoLeaderFor,
-    /// The longest time with two leaders or more at once, up to now.
+    /// The longest period with two or more leaders.
     LeadersAtOnce,
-    /// The longest time without a commit, up to now.
+    /// The longest period without a commit.
     NoCommitFor,
-    /// The share of all steps of 50 ms since then in which a commit index moved.
+    /// The percentage of 50 ms intervals since the given time that contain a commit.
     Available(Span),
-    /// A node's epoch, now.
+    /// The named node's epoch.
     Epoch(String),
-    /// How many entries a node knows to be committed, now.
+    /// The number of entries that the named node knows to be committed.
     Settled(String),
-    /// How many entries a node holds and does not know to be committed, now.
+    /// The number of entries in the named node's log that it doesn't know to be committed.
     Unsettled(String),
-    /// How long a client has waited for an answer, now.
+    /// The time for which the named client has been waiting for an answer.
     Waits(String),
-    /// One of the protocol's figures, now.
+    /// The named figure in the protocol's summary.
     Figure(String),
-    /// What was measured over a span of time up to now: the number that this predicate judges.
-    Gauged(Predicate),
+    /// The value that a predicate about metrics compares with its bounds.
+    Metric(Predicate),
 }
 
-/// What was measured.
+/// The value of a [`Measure`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Amount {
-    /// A number of things.
     Count(u64),
-    /// A length of time.
     Length(Span),
-    /// A share of a hundred.
     Percent(u64),
 }
 
-/// The words of all measures, as they are written.
+/// The syntax of every measure, for error messages and the authoring guide.
 pub const WORDS: [&str; 20] = [
     "leaders",
     "elections",
@@ -75,7 +71,7 @@ pub const WORDS: [&str; 20] = [
     "queued <node> <length>",
 ];
 
-/// Such as `leaders`, `epoch A`, `available 1s` or `latency 99 5s`.
+/// Parses text such as `leaders`, `epoch A`, `available 1s` or `latency 99 5s`.
 impl FromStr for Measure {
     type Err = ();
 
@@ -94,30 +90,35 @@ impl FromStr for Measure {
             ["unsettled", node] => Self::Unsettled(node.to_owned()),
             ["waits", client] => Self::Waits(client.to_owned()),
             ["figure", ref name @ ..] if !name.is_empty() => Self::Figure(name.join(" ")),
-            [what, lasting] => {
-                let of = Gauge { since: None, lasting: span(lasting)?, at_least: Some(0), at_most: None };
-                Self::Gauged(match what {
-                    "goodput" => Predicate::Goodput(of),
-                    "offered" => Predicate::Offered(of),
-                    "extra" => Predicate::Extra(of),
+            [metric, lasting] => {
+                let gauge = Gauge { since: None, lasting: parse_span(lasting)?, at_least: Some(0), at_most: None };
+                Self::Metric(match metric {
+                    "goodput" => Predicate::Goodput(gauge),
+                    "offered" => Predicate::Offered(gauge),
+                    "extra" => Predicate::Extra(gauge),
                     _ => return Err(()),
                 })
             }
-            ["latency", percentile, lasting] => Self::Gauged(Predicate::Latency {
+            ["latency", percentile, lasting] => Self::Metric(Predicate::Latency {
                 percentile: percentile.parse().map_err(|_| ())?,
                 since: None,
-                lasting: span(lasting)?,
+                lasting: parse_span(lasting)?,
                 at_least: Some(SpanText(Span::ZERO)),
                 at_most: None,
             }),
-            [what, node, lasting] => {
-                let (node, lasting) = (node.to_owned(), span(lasting)?);
-                let of = NodeGauge { node, since: None, lasting, at_least: Some(0), at_most: None };
-                Self::Gauged(match what {
-                    "share" => Predicate::Share(of),
-                    "arrivals" => Predicate::Arrivals(of),
-                    "utilisation" => Predicate::Utilisation(of),
-                    "queued" => Predicate::Queued(of),
+            [metric, node, lasting] => {
+                let gauge = NodeGauge {
+                    node: node.to_owned(),
+                    since: None,
+                    lasting: parse_span(lasting)?,
+                    at_least: Some(0),
+                    at_most: None,
+                };
+                Self::Metric(match metric {
+                    "share" => Predicate::Share(gauge),
+                    "arrivals" => Predicate::Arrivals(gauge),
+                    "utilisation" => Predicate::Utilisation(gauge),
+                    "queued" => Predicate::Queued(gauge),
                     _ => return Err(()),
                 })
             }
@@ -126,33 +127,34 @@ impl FromStr for Measure {
     }
 }
 
-fn span(text: &str) -> Result<SpanText, ()> {
+fn parse_span(text: &str) -> Result<SpanText, ()> {
     text.parse().map(SpanText).map_err(|_| ())
 }
 
 impl Measure {
-    /// Measures at the run's cursor. `None` if there is no such node or client, or nothing to measure.
+    /// Returns the value at the run's cursor, or `None` if the node or client doesn't exist or there is no data.
     pub fn of(&self, run: &Run) -> Option<Amount> {
-        let gauged = if let Self::Gauged(predicate) = self { Some(predicate) } else { None };
-        Facts::now(run, gauged).measure(self)
+        let predicate = if let Self::Metric(predicate) = self { Some(predicate) } else { None };
+        Facts::at_cursor(run, predicate).measure(self)
     }
 }
 
 impl Facts {
     fn measure(&self, measure: &Measure) -> Option<Amount> {
-        const NONE: SpanText = SpanText(Span::ZERO);
-        let got = |predicate: Predicate| self.judge(&predicate).progress.map(|meter| meter.got);
-        let length = |predicate| got(predicate).map(|us| Amount::Length(Span(us)));
+        const ZERO: SpanText = SpanText(Span::ZERO);
+        // A predicate's progress meter holds the measured value, whatever its target is.
+        let meter_value = |predicate: Predicate| self.evaluate(&predicate).progress.map(|meter| meter.got);
+        let meter_duration = |predicate| meter_value(predicate).map(|us| Amount::Length(Span(us)));
         match measure {
-            Measure::Leaders => got(Predicate::Leaders(0)).map(Amount::Count),
-            Measure::Elections => got(Predicate::ElectionsAtLeast(0)).map(Amount::Count),
-            Measure::Acknowledged => got(Predicate::Acknowledged(0)).map(Amount::Count),
-            Measure::NoLeaderFor => length(Predicate::NoLeaderFor(NONE)),
-            Measure::LeadersAtOnce => length(Predicate::LeadersAtOnce { count: 2, lasting: NONE }),
-            Measure::NoCommitFor => length(Predicate::NoCommitFor(NONE)),
+            Measure::Leaders => meter_value(Predicate::Leaders(0)).map(Amount::Count),
+            Measure::Elections => meter_value(Predicate::ElectionsAtLeast(0)).map(Amount::Count),
+            Measure::Acknowledged => meter_value(Predicate::Acknowledged(0)).map(Amount::Count),
+            Measure::NoLeaderFor => meter_duration(Predicate::NoLeaderFor(ZERO)),
+            Measure::LeadersAtOnce => meter_duration(Predicate::LeadersAtOnce { count: 2, lasting: ZERO }),
+            Measure::NoCommitFor => meter_duration(Predicate::NoCommitFor(ZERO)),
             Measure::Available(since) => {
-                let (served, steps) = self.served(*since, Span::from_millis(50));
-                Some(Amount::Percent(served.saturating_mul(100).checked_div(steps)?))
+                let (with_commit, total) = self.count_intervals_with_commit(*since, Span::from_millis(50));
+                Some(Amount::Percent(with_commit.saturating_mul(100).checked_div(total)?))
             }
             Measure::Epoch(node) => self.node(node).map(|node| Amount::Count(node.epoch)),
             Measure::Settled(node) => self.node(node).map(|node| Amount::Count(node.log.commit_index)),
@@ -160,16 +162,16 @@ impl Facts {
                 self.node(node).map(|node| Amount::Count(node.log.len() - node.log.committed_len()))
             }
             Measure::Waits(client) => {
-                self.view.clients.iter().any(|known| known.name == *client).then_some(())?;
-                length(Predicate::Waits { client: client.clone(), lasting: NONE })
+                self.client(client)?;
+                meter_duration(Predicate::Waits { client: client.clone(), lasting: ZERO })
             }
             Measure::Figure(name) => u64::try_from(self.figure(name)?).ok().map(Amount::Count),
-            Measure::Gauged(predicate) => {
-                let got = got(predicate.clone())?;
+            Measure::Metric(predicate) => {
+                let value = meter_value(predicate.clone())?;
                 Some(match predicate {
-                    Predicate::Goodput(_) | Predicate::Share(_) | Predicate::Utilisation(_) => Amount::Percent(got),
-                    Predicate::Latency { .. } => Amount::Length(Span(got)),
-                    _ => Amount::Count(got),
+                    Predicate::Goodput(_) | Predicate::Share(_) | Predicate::Utilisation(_) => Amount::Percent(value),
+                    Predicate::Latency { .. } => Amount::Length(Span(value)),
+                    _ => Amount::Count(value),
                 })
             }
         }
@@ -181,9 +183,9 @@ mod tests {
     use super::*;
 
     #[test]
-    fn every_measure_is_read_from_its_words() {
-        for words in WORDS {
-            let text = words.replace("<since>", "1s").replace("<length>", "5s").replace("<percent>", "99");
+    fn every_pattern_parses_and_malformed_text_does_not() {
+        for pattern in WORDS {
+            let text = pattern.replace("<since>", "1s").replace("<length>", "5s").replace("<percent>", "99");
             let text = text.replace("<node>", "A").replace("<client>", "c1");
             assert!(text.parse::<Measure>().is_ok(), "{text}");
         }

@@ -1,30 +1,30 @@
-//! How far a reader has come with a challenge's goals.
+//! Tracks a reader's progress towards the goals of a challenge.
 
 use core::mem;
 
 use registry::Run;
 use sim::Time;
 
-use crate::facts::{Facts, Finding, QuotedEvents};
+use crate::facts::{Facts, QuotedEvents};
+use crate::finding::Finding;
 use crate::predicate::{Goal, Predicate};
 
-/// Where one goal stands.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Mark {
-    /// To be reached, and not reached yet.
+    /// A [`Goal::Reach`] that hasn't held yet.
     Open,
-    /// Reached, first seen then.
+    /// A [`Goal::Reach`] that was first seen to hold at this time.
     Reached(Time),
-    /// To be kept, and kept as far as that is known.
+    /// A [`Goal::Keep`] that isn't known to have failed.
     Kept,
-    /// To be kept, and lost for good, first seen then.
+    /// A [`Goal::Keep`] that was first seen to fail at this time.
     Lost(Time),
 }
 
-/// The standing of a challenge's goals over a run.
+/// The status of each goal on one branch of a run.
 ///
-/// Show it the run as time goes on. Going back in time takes back what had not happened yet, so a reader who rewinds and
-/// acts differently is judged by the new run. Changing to another branch needs a new one.
+/// Call [`Self::update`] whenever the cursor moves. Rewinding undoes later results, so a reader can go back and try
+/// something else. After switching to another branch, start with a new value.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Progress {
     goals: Vec<(Mark, Option<Finding>)>,
@@ -32,14 +32,13 @@ pub struct Progress {
 }
 
 impl Goal {
-    /// What it is about.
     pub fn predicate(&self) -> &Predicate {
         match self {
             Self::Reach(predicate) | Self::Keep(predicate) => predicate,
         }
     }
 
-    fn start(&self) -> Mark {
+    fn initial_status(&self) -> Mark {
         match self {
             Self::Reach(_) => Mark::Open,
             Self::Keep(_) => Mark::Kept,
@@ -48,57 +47,56 @@ impl Goal {
 }
 
 impl Progress {
-    /// Before anything was seen of a run.
     pub fn new<'g>(goals: impl IntoIterator<Item = &'g Goal>) -> Self {
-        let goals = goals.into_iter().map(|goal| (goal.start(), None)).collect();
+        let goals = goals.into_iter().map(|goal| (goal.initial_status(), None)).collect();
         Self { goals, quoted_events: QuotedEvents::default() }
     }
 
-    /// Takes note of what a run shows at its cursor. `goals` are those that it was made for.
+    /// Evaluates the goals at the run's cursor. `goals` must be those passed to [`Self::new`].
     pub fn update<'g>(&mut self, goals: impl IntoIterator<Item = &'g Goal> + Clone, run: &Run) {
         let predicates = goals.clone().into_iter().map(Goal::predicate);
         let facts = Facts::gather(run, predicates, mem::take(&mut self.quoted_events));
         let at = facts.at();
-        for ((mark, finding), goal) in self.goals.iter_mut().zip(goals) {
-            if matches!(mark, Mark::Reached(when) | Mark::Lost(when) if *when > at) {
-                *mark = goal.start();
+        for ((status, latest_finding), goal) in self.goals.iter_mut().zip(goals) {
+            if matches!(status, Mark::Reached(decided_at) | Mark::Lost(decided_at) if *decided_at > at) {
+                *status = goal.initial_status();
             }
-            if matches!(mark, Mark::Reached(_) | Mark::Lost(_)) {
+            if matches!(status, Mark::Reached(_) | Mark::Lost(_)) {
                 continue;
             }
-            let found = facts.judge(goal.predicate());
-            *mark = match (goal, found.holds) {
+            let finding = facts.evaluate(goal.predicate());
+            *status = match (goal, finding.holds) {
                 (Goal::Reach(_), true) => Mark::Reached(at),
                 (Goal::Reach(_), false) => Mark::Open,
-                (Goal::Keep(_), false) if found.known => Mark::Lost(at),
+                (Goal::Keep(_), false) if finding.known => Mark::Lost(at),
                 (Goal::Keep(_), _) => Mark::Kept,
             };
-            *finding = Some(found);
+            *latest_finding = Some(finding);
         }
         self.quoted_events = facts.quoted_events;
     }
 
-    /// Each goal's standing, with what was found last; `None` before the first look.
+    /// Returns each goal's status and its latest finding, which is `None` before the first update.
     pub fn goals(&self) -> &[(Mark, Option<Finding>)] {
         &self.goals
     }
 
-    /// Whether every goal to be reached has been, and all to be kept are: of none of them that is unknown now.
+    /// Whether every `Reach` goal is reached and every `Keep` goal is known to hold. At least one must be reached.
     pub fn passed(&self) -> bool {
-        let mut reached = false;
-        for (mark, finding) in &self.goals {
-            match mark {
+        let mut has_reached_any = false;
+        for (status, finding) in &self.goals {
+            match status {
                 Mark::Open | Mark::Lost(_) => return false,
                 Mark::Kept if finding.as_ref().is_some_and(|finding| !finding.known) => return false,
-                Mark::Reached(_) => reached = true,
+                Mark::Reached(_) => has_reached_any = true,
                 Mark::Kept => {}
             }
         }
-        reached
+        has_reached_any
     }
 
-    /// Whether a goal that had to be kept was lost, so that only going back helps.
+    /// Whether a `Keep` goal has failed, so that the reader has to rewind.
     pub fn lost(&self) -> bool {
-        self.goals.iter().any(|(mark, _)| matches!(mark, Mark::Lost(_)))
+        self.goals.iter().any(|(status, _)| matches!(status, Mark::Lost(_)))
     }
 }

@@ -1,5 +1,4 @@
-//! Runs that a limit of the simulator ([`sim::Limit`]) stopped before their end. What a run does not reach is not known
-//! of it.
+//! Detects runs that hit a [`sim::Limit`] before their end. Nothing can be claimed about the time after that.
 
 use core::fmt;
 
@@ -7,16 +6,14 @@ use model::view::EventKind;
 use registry::Run;
 use sim::{EventId, Time};
 
-/// Where the simulator stopped a run, and why.
+/// The point at which a run, or the check of a run, was cut short.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Stop {
-    /// When.
     pub at: Time,
-    /// Which limit it met, as a clause.
+    /// A clause that names the limit.
     pub why: String,
 }
 
-/// As a clause: `the run stopped at 205333 ms: more than 1000000 things have happened`.
 impl fmt::Display for Stop {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         write!(f, "the run stopped at {}: {}", self.at, self.why)
@@ -24,9 +21,9 @@ impl fmt::Display for Stop {
 }
 
 impl Stop {
-    /// What stopped the run, if it was stopped as far as it has been simulated: then that is its last event.
+    /// Returns the stop if the part of the run simulated so far ends in one.
     pub fn of(run: &Run) -> Option<Self> {
-        let last = run.event(EventId(events_of(run).checked_sub(1)?))?;
+        let last = run.event(EventId(event_count(run).checked_sub(1)?))?;
         if last.kind != EventKind::RunHalted {
             return None;
         }
@@ -34,13 +31,13 @@ impl Stop {
     }
 }
 
-/// Looks at a moment of a run.
+/// Moves the run's cursor to `at`.
 ///
 /// # Errors
-/// Why the run does not reach it, as a clause.
+/// Returns the reason, as a clause, if the run ends or stops too early.
 pub fn reach(run: &mut Run, at: Time) -> Result<(), String> {
     run.seek(at);
-    // What stopped at the very moment has not done all that happens in it.
+    // A run that stopped exactly at `at` hasn't processed all the events of that instant.
     match Stop::of(run).filter(|stop| stop.at <= at) {
         Some(stop) => Err(stop.to_string()),
         None if at > run.end_time() => Err(format!("the run ends at {}", run.end_time())),
@@ -48,8 +45,8 @@ pub fn reach(run: &mut Run, at: Time) -> Result<(), String> {
     }
 }
 
-/// How many events a run has: their numbers have no gaps, so the last is found by halving.
-pub(crate) fn events_of(run: &Run) -> u32 {
+/// Counts a run's events by binary search, which works because event ids have no gaps.
+pub(crate) fn event_count(run: &Run) -> u32 {
     let (mut low, mut high) = (0, sim::world::EVENTS_MAX.saturating_mul(2));
     while low < high {
         let middle = low.midpoint(high);

@@ -1,205 +1,209 @@
-//! What clients asked and were told, up to the moment.
+//! Predicates about client operations and their outcomes.
 
 use model::op::OpRecord;
-use model::view::View;
+use model::view::{NodeView, View};
 use model::{Op, Outcome};
 use sim::{ProcessId, Span, Time};
 
-use super::{Facts, Finding, Unit, at_least, sorted, told, unknown};
-use crate::predicate::{Deeds, count_of};
+use super::{Facts, is_percent_in_range, sorted};
+use crate::finding::{Finding, Unit};
+use crate::predicate::{OpFilter, format_count};
 
 impl Facts {
-    pub(super) fn acknowledged(&self) -> impl Iterator<Item = (&OpRecord, Time)> {
+    /// Returns the operations that got a definite answer, with their completion times.
+    fn acknowledged(&self) -> impl Iterator<Item = (&OpRecord, Time)> {
         self.history.iter().filter_map(|op| match &op.completion {
             Some((
-                ended,
+                completed_at,
                 Outcome::Written | Outcome::Value(_) | Outcome::Siblings(_) | Outcome::ConditionFailed(_),
-            )) => Some((op, *ended)),
+            )) => Some((op, *completed_at)),
             Some((_, Outcome::Unknown | Outcome::Refused)) | None => None,
         })
     }
 
-    pub(super) fn acknowledged_amid(&self, leaders: u32, count: u32) -> Finding {
-        let amid = self.spans_where(|led| led >= leaders);
-        let within = |at: Time| amid.iter().any(|(from, to)| *from <= at && at <= *to);
-        let done = self.acknowledged().filter(|(_, ended)| within(*ended)).count() as u64;
-        let found = format!("{} amid {leaders} leaders or more", count_of(done, "operation", "operations"));
-        at_least(Unit::Count.meter(done, u64::from(count)), found)
+    pub(super) fn check_acknowledged(&self, min: u32) -> Finding {
+        let count = self.acknowledged().count() as u64;
+        let description = format_count(count, "operation acknowledged", "operations acknowledged");
+        Finding::at_least(Unit::Count.meter(count, u64::from(min)), description)
     }
 
-    pub(super) fn waits(&self, name: &str, lasting: Span) -> Finding {
-        let Some(client) = self.view.clients.iter().find(|client| client.name == name) else {
-            return unknown(format!("there is no client {name}"));
+    pub(super) fn check_acknowledged_amid(&self, leaders: u32, min: u32) -> Finding {
+        let periods = self.periods_where(|leader_count| leader_count >= leaders);
+        let is_in_period = |at: Time| periods.iter().any(|(from, to)| *from <= at && at <= *to);
+        let count = self.acknowledged().filter(|(_, completed_at)| is_in_period(*completed_at)).count() as u64;
+        let description = format!("{} with {leaders} or more leaders", format_count(count, "operation", "operations"));
+        Finding::at_least(Unit::Count.meter(count, u64::from(min)), description)
+    }
+
+    pub(super) fn check_waiting_time(&self, name: &str, lasting: Span) -> Finding {
+        let Some(client) = self.client(name) else {
+            return Finding::unknown(format!("there is no client {name}"));
         };
-        let (waited, found) = match &client.pending_op {
-            Some((what, since)) => {
+        let (waited, description) = match &client.pending_op {
+            Some((op, since)) => {
                 let waited = self.at().since(*since);
-                (waited, format!("{name} has waited for an answer to {what} for {waited}"))
+                (waited, format!("{name} has waited for an answer to {op} for {waited}"))
             }
-            None => (Span::ZERO, format!("{name} waits for nothing")),
+            None => (Span::ZERO, format!("{name} isn't waiting")),
         };
-        at_least(Unit::Micros.meter(waited.0, lasting.0), found)
+        Finding::at_least(Unit::Micros.meter(waited.0, lasting.0), description)
     }
 
-    pub(super) fn read_gave(&self, name: &str, wanted: &str, value: Option<&str>) -> Finding {
-        let Some(client) = self.view.clients.iter().find(|client| client.name == name) else {
-            return unknown(format!("there is no client {name}"));
+    pub(super) fn check_last_read(&self, name: &str, read_key: &str, value: Option<&str>) -> Finding {
+        let Some(client) = self.client(name) else {
+            return Finding::unknown(format!("there is no client {name}"));
         };
-        let is_read = |op: &Op| matches!(op, Op::Get { key } | Op::Read { key, .. } if key == wanted);
+        let is_read = |op: &Op| matches!(op, Op::Get { key } | Op::Read { key, .. } if key == read_key);
         let mut reads = self.history.iter().rev().filter(|op| op.id.client == client.id && is_read(&op.op));
         let answer = reads.clone().find_map(|op| match &op.completion {
-            Some((_, Outcome::Value(found))) => Some(found.clone()),
-            Some((_, Outcome::Siblings(values))) => Some(Some(together(values))),
+            Some((_, Outcome::Value(value))) => Some(value.clone()),
+            Some((_, Outcome::Siblings(values))) => Some(Some(format_siblings(values))),
             _ => None,
         });
         match answer {
             None => {
-                let found = match reads.next().map(|op| (op.invoked_at, op.completion.is_some())) {
-                    None => format!("{name} has not read {wanted} yet"),
-                    Some((at, false)) => format!("{name}'s read of {wanted} at {at} has had no answer yet"),
-                    Some((at, true)) => format!("{name}'s read of {wanted} at {at} failed or timed out"),
+                let description = match reads.next().map(|op| (op.invoked_at, op.completion.is_some())) {
+                    None => format!("{name} has not read {read_key} yet"),
+                    Some((at, false)) => format!("{name}'s read of {read_key} at {at} has had no answer yet"),
+                    Some((at, true)) => format!("{name}'s read of {read_key} at {at} failed or timed out"),
                 };
-                told(false, found)
+                Finding::new(false, description)
             }
-            Some(found) => {
-                let gave = found.as_deref().unwrap_or("nothing");
-                told(found.as_deref() == value, format!("{name}'s last read of {wanted} gave {gave}"))
+            Some(actual) => {
+                let shown = actual.as_deref().unwrap_or("nothing");
+                Finding::new(actual.as_deref() == value, format!("{name}'s last read of {read_key} gave {shown}"))
             }
         }
     }
 
-    /// See [`Predicate::Available`].
-    pub(super) fn available(&self, since: Span, each: Span, low: Option<u8>, high: Option<u8>) -> Finding {
-        let (served, steps) = self.served(since, each);
-        let Some(percent) = served.saturating_mul(100).checked_div(steps) else {
-            return unknown(format!("no {each} have gone by since {since}"));
-        };
-        let above = low.is_none_or(|low| percent >= u64::from(low));
-        let below = high.is_none_or(|high| percent <= u64::from(high));
-        told(above && below, format!("a commit in {served} of {steps} steps of {each}: {percent} percent"))
-    }
-
-    /// See [`Predicate::Answered`].
-    pub(super) fn answered(
+    pub(super) fn check_answered(
         &self,
         (since, to): (Span, Span),
         key: Option<&str>,
-        low: Option<u8>,
-        high: Option<u8>,
+        min: Option<u8>,
+        max: Option<u8>,
     ) -> Finding {
-        let asked = |op: &&OpRecord| {
-            let begun = op.invoked_at.0;
-            since.0 <= begun && begun < to.0 && key.is_none_or(|key| op.op.key() == Some(key))
+        let is_selected = |op: &&OpRecord| {
+            let invoked_us = op.invoked_at.0;
+            since.0 <= invoked_us && invoked_us < to.0 && key.is_none_or(|key| op.op.key() == Some(key))
         };
-        let all = self.history.iter().filter(asked).count() as u64;
-        let done = self.acknowledged().filter(|(op, _)| asked(op)).count() as u64;
-        let percent = done.saturating_mul(100) / all.max(1);
-        let above = low.is_none_or(|low| percent >= u64::from(low));
-        let below = high.is_none_or(|high| percent <= u64::from(high));
-        let found = format!("{done} of {} answered: {percent} percent", count_of(all, "operation", "operations"));
-        let known = self.at().0 >= to.0 && all > 0;
+        let total = self.history.iter().filter(is_selected).count() as u64;
+        let answered_count = self.acknowledged().filter(|(op, _)| is_selected(op)).count() as u64;
+        let percent = answered_count.saturating_mul(100) / total.max(1);
+        let is_in_range = is_percent_in_range(percent, min, max);
+        let description = format!(
+            "{answered_count} of {} answered: {percent} percent",
+            format_count(total, "operation", "operations")
+        );
+        let is_known = self.at().0 >= to.0 && total > 0;
         Finding {
-            holds: known && above && below,
-            known,
-            found,
-            progress: low.map(|low| Unit::Percent.meter(percent, u64::from(low))),
+            holds: is_known && is_in_range,
+            known: is_known,
+            found: description,
+            progress: min.map(|min| Unit::Percent.meter(percent, u64::from(min))),
         }
     }
 
-    /// See [`Predicate::Took`].
-    pub(super) fn took(
+    pub(super) fn check_op_latency(
         &self,
         percent: u8,
         since: Span,
-        of: Option<Deeds>,
-        (low, high): (Option<Span>, Option<Span>),
+        filter: Option<OpFilter>,
+        (min, max): (Option<Span>, Option<Span>),
     ) -> Finding {
-        let fits = |op: &OpRecord| {
-            let reads = matches!(op.op, Op::Get { .. } | Op::Read { .. });
-            op.invoked_at.0 >= since.0 && of.is_none_or(|of| (of == Deeds::Reads) == reads)
+        let is_selected = |op: &OpRecord| {
+            let is_read = matches!(op.op, Op::Get { .. } | Op::Read { .. });
+            op.invoked_at.0 >= since.0 && filter.is_none_or(|filter| (filter == OpFilter::Reads) == is_read)
         };
-        let answered = self.acknowledged().filter(|(op, _)| fits(op));
-        let spans = sorted(answered.map(|(op, ended)| ended.since(op.invoked_at)).collect());
-        // The nearest rank: the shortest that is not shorter than so many percent of them.
-        let rank = (spans.len() * usize::from(percent)).div_ceil(100);
-        let progress = high.filter(|_| low.is_none()).map(|high| {
-            let in_time = spans.partition_point(|span| *span <= high) as u64;
-            Unit::Percent.meter(in_time * 100 / spans.len().max(1) as u64, percent.into())
+        let selected = self.acknowledged().filter(|(op, _)| is_selected(op));
+        let latencies = sorted(selected.map(|(op, completed_at)| completed_at.since(op.invoked_at)).collect());
+        // The nearest-rank percentile.
+        let rank = (latencies.len() * usize::from(percent)).div_ceil(100);
+        let progress = max.filter(|_| min.is_none()).map(|max| {
+            let in_time_count = latencies.partition_point(|latency| *latency <= max) as u64;
+            Unit::Percent.meter(in_time_count * 100 / latencies.len().max(1) as u64, percent.into())
         });
-        let Some(&span) = spans.get(rank.saturating_sub(1)) else {
-            return Finding { progress, ..unknown("nothing to measure yet".to_owned()) };
+        let Some(&latency) = latencies.get(rank.saturating_sub(1)) else {
+            return Finding { progress, ..Finding::unknown("nothing to measure yet".to_owned()) };
         };
-        let holds = low.is_none_or(|low| span >= low) && high.is_none_or(|high| span <= high);
-        let found = format!("{percent} percent of {} were answered within {span}", spans.len());
-        Finding { progress, ..told(holds, found) }
+        let holds = min.is_none_or(|min| latency >= min) && max.is_none_or(|max| latency <= max);
+        let description = format!("{percent} percent of {} were answered within {latency}", latencies.len());
+        Finding { progress, ..Finding::new(holds, description) }
     }
 
-    /// See [`Predicate::Success`].
-    pub(super) fn success(&self, lasting: Span, whose: Option<&str>, low: Option<u8>, high: Option<u8>) -> Finding {
-        let named = |id| self.view.clients.iter().any(|client| client.id == id && Some(&*client.name) == whose);
+    pub(super) fn check_success_rate(
+        &self,
+        lasting: Span,
+        client_name: Option<&str>,
+        min: Option<u8>,
+        max: Option<u8>,
+    ) -> Finding {
+        let is_selected =
+            |id| self.view.clients.iter().any(|client| client.id == id && Some(&*client.name) == client_name);
         let from = self.at() - lasting;
-        let mut ended = (0_u64, 0_u64);
-        let its_own = self.history.iter().filter(|op| whose.is_none() || named(op.id.client));
-        for (at, outcome) in its_own.filter_map(|op| op.completion.as_ref()) {
+        let mut completed_count = 0_u64;
+        let mut success_count = 0_u64;
+        let ops = self.history.iter().filter(|op| client_name.is_none() || is_selected(op.id.client));
+        for (at, outcome) in ops.filter_map(|op| op.completion.as_ref()) {
             if *at > from {
-                ended.0 += 1;
-                ended.1 += u64::from(!matches!(outcome, Outcome::Refused | Outcome::Unknown));
+                completed_count += 1;
+                success_count += u64::from(!matches!(outcome, Outcome::Refused | Outcome::Unknown));
             }
         }
-        let percent = ended.1.saturating_mul(100) / ended.0.max(1);
-        let above = low.is_none_or(|low| percent >= u64::from(low));
-        let below = high.is_none_or(|high| percent <= u64::from(high));
-        let (all, span) = (count_of(ended.0, "request", "requests"), model::headline::format_span(lasting));
-        let found = format!("{} of {all} succeeded in the last {span}: {percent} percent", ended.1);
-        let known = ended.0 > 0 && self.at().0 >= lasting.0;
-        Finding { known, ..told(known && above && below, found) }
+        let percent = success_count.saturating_mul(100) / completed_count.max(1);
+        let is_in_range = is_percent_in_range(percent, min, max);
+        let requests = format_count(completed_count, "request", "requests");
+        let window = model::headline::format_span(lasting);
+        let description = format!("{success_count} of {requests} succeeded in the last {window}: {percent} percent");
+        let is_known = completed_count > 0 && self.at().0 >= lasting.0;
+        Finding { known: is_known, ..Finding::new(is_known && is_in_range, description) }
     }
 
-    pub(super) fn effects(&self, name: &str, wanted: u32) -> Finding {
-        let Some(client) = self.view.clients.iter().find(|client| client.name == name) else {
-            return unknown(format!("there is no client {name}"));
+    pub(super) fn check_effect_count(&self, name: &str, min: u32) -> Finding {
+        let Some(client) = self.client(name) else {
+            return Finding::unknown(format!("there is no client {name}"));
         };
-        let its_own = self.history.iter().filter(|op| op.id.client == client.id);
-        // The earliest of those that were taken in most often: `max_by_key` keeps the last, so go backwards.
-        match its_own.rev().max_by_key(|op| op.log_indexes_and_epochs.len()) {
-            None => told(false, format!("{name} has asked for nothing")),
-            Some(most) => {
-                let times = most.log_indexes_and_epochs.len() as u64;
-                at_least(
-                    Unit::Count.meter(times, u64::from(wanted)),
-                    format!("{} took effect {}", most.op, count_of(times, "time", "times")),
+        let ops = self.history.iter().filter(|op| op.id.client == client.id);
+        // `max_by_key` returns the last maximum, so reverse the order to get the earliest.
+        match ops.rev().max_by_key(|op| op.log_indexes_and_epochs.len()) {
+            None => Finding::new(false, format!("{name} has sent no request")),
+            Some(most_repeated) => {
+                let count = most_repeated.log_indexes_and_epochs.len() as u64;
+                Finding::at_least(
+                    Unit::Count.meter(count, u64::from(min)),
+                    format!("{} took effect {}", most_repeated.op, format_count(count, "time", "times")),
                 )
             }
         }
     }
 
-    /// See [`Predicate::NoAcknowledgedWriteLost`].
-    pub(super) fn no_write_lost(&self, wanted: bool) -> Finding {
+    pub(super) fn check_no_write_lost(&self, expected: bool) -> Finding {
         let Some(leader) = self.newest_leader() else {
-            let found = "no acknowledged write can be missed: the newest leader has no successor yet".to_owned();
-            return told(wanted, found);
+            let description = "there is no log to check: the newest leader has no successor yet".to_owned();
+            return Finding::new(expected, description);
         };
-        let writes = self.acknowledged().filter(|(op, _)| op.op.is_write()).count();
-        let lost = self.acknowledged().find(|(op, _)| self.missing.contains(&op.id)).map(|(op, _)| op.op.to_string());
-        let (name, epoch, word) = (&leader.name, leader.epoch, self.view.epoch_word);
-        let found = match &lost {
+        let write_count = self.acknowledged().filter(|(op, _)| op.op.is_write()).count();
+        let lost =
+            self.acknowledged().find(|(op, _)| self.lost_writes.contains(&op.id)).map(|(op, _)| op.op.to_string());
+        let NodeView { name, epoch, .. } = leader;
+        let epoch_word = self.view.epoch_word;
+        let description = match &lost {
             Some(write) => {
-                format!("{write} was acknowledged, but is not in the log of {name}, leader of {word} {epoch}")
+                format!("{write} was acknowledged, but is not in the log of {name}, leader of {epoch_word} {epoch}")
             }
-            None if writes == 0 => "no write has been acknowledged".to_owned(),
-            None if writes == 1 => format!("the acknowledged write is in {name}'s log"),
-            None => format!("all {writes} acknowledged writes are in {name}'s log"),
+            None if write_count == 0 => "no write has been acknowledged".to_owned(),
+            None if write_count == 1 => format!("the acknowledged write is in {name}'s log"),
+            None => format!("all {write_count} acknowledged writes are in {name}'s log"),
         };
-        told(lost.is_none() == wanted, found)
+        Finding::new(lost.is_none() == expected, description)
     }
 }
 
-/// Several values that were read at once, as a predicate writes them: `5 and 7`.
-fn together(values: &[Option<String>]) -> String {
+/// Formats concurrent values the way a predicate writes them: `5 and 7`.
+fn format_siblings(values: &[Option<String>]) -> String {
     model::words::join_with_and(&values.iter().map(|value| value.as_deref().unwrap_or("nothing")).collect::<Vec<_>>())
 }
 
-/// What a client is called.
 pub(super) fn client_name(view: &View, id: ProcessId) -> String {
     view.clients.iter().find(|client| client.id == id).map_or_else(String::new, |client| client.name.clone())
 }

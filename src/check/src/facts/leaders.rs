@@ -1,109 +1,150 @@
-//! Who leads, at the moment and over time.
+//! Predicates about roles, leaders and elections.
 
-use model::view::{NodeView, Role, RoleSpan};
+use model::view::{NodeView, Role, RoleSpan, Status};
 use sim::{Span, Time};
 
-use super::{Facts, Finding, Unit, at_least, sorted, told};
-use crate::predicate::Part;
+use super::{Facts, sorted};
+use crate::finding::{Finding, Unit};
+use crate::predicate::ClaimedRole;
 
 impl Facts {
     pub(super) fn leaders(&self) -> impl Iterator<Item = &NodeView> {
-        self.view.nodes.iter().filter(|node| plays(node, Part::Leads))
+        self.view.nodes.iter().filter(|node| has_role(node, ClaimedRole::Leads))
     }
 
-    /// The leader of the newest epoch that had one, if it leads still.
+    /// Returns the leader of the latest epoch that had one, if it still leads.
     pub(super) fn newest_leader(&self) -> Option<&NodeView> {
-        let newest = self.led_epochs().last().copied()?;
+        let newest = self.epochs_with_leader().last().copied()?;
         self.leaders().find(|node| node.epoch == newest)
     }
 
-    /// The longest unbroken span for which the number of leaders was as `wanted`, against `lasting`.
-    pub(super) fn lasted(&self, lasting: Span, words: &str, wanted: impl Fn(u32) -> bool) -> Finding {
-        let spans = self.spans_where(wanted);
-        // The earliest of the longest: `max_by_key` keeps the last, so go backwards.
-        let longest = spans.into_iter().rev().max_by_key(|(from, to)| to.since(*from));
-        let (length, found) = match longest {
+    /// Checks that the number of leaders satisfied `condition` for long enough without interruption.
+    pub(super) fn check_longest_period(
+        &self,
+        lasting: Span,
+        condition_text: &str,
+        condition: impl Fn(u32) -> bool,
+    ) -> Finding {
+        let periods = self.periods_where(condition);
+        // `max_by_key` returns the last maximum, so reverse the order to get the earliest.
+        let longest = periods.into_iter().rev().max_by_key(|(from, to)| to.since(*from));
+        let (length, description) = match longest {
             Some((from, to)) => {
                 let length = to.since(from);
-                (length, format!("{words} for {length} at the longest, from {from}"))
+                (length, format!("{condition_text} for up to {length}, starting at {from}"))
             }
-            None => (Span::ZERO, format!("never {words}")),
+            None => (Span::ZERO, format!("never {condition_text}")),
         };
-        at_least(Unit::Micros.meter(length.0, lasting.0), found)
+        Finding::at_least(Unit::Micros.meter(length.0, lasting.0), description)
     }
 
-    /// The unbroken spans up to the moment in which the number of running leaders was as `wanted`, in order.
-    pub(super) fn spans_where(&self, wanted: impl Fn(u32) -> bool) -> Vec<(Time, Time)> {
-        let leads =
-            |band: &&RoleSpan| band.status.is_up_or_paused() && band.role.decides_writes() && band.from < band.to;
-        let mut turns: Vec<(Time, i32)> = self
-            .story
+    /// Returns the periods so far in which the number of leaders satisfied `condition`, in order.
+    pub(super) fn periods_where(&self, condition: impl Fn(u32) -> bool) -> Vec<(Time, Time)> {
+        let is_leading =
+            |span: &&RoleSpan| span.status.is_up_or_paused() && span.role.decides_writes() && span.from < span.to;
+        let mut count_changes: Vec<(Time, i32)> = self
+            .overview
             .server_lanes
             .iter()
-            .flat_map(|lane| lane.role_spans.iter().filter(leads))
-            .flat_map(|band| [(band.from, 1), (band.to, -1)])
+            .flat_map(|lane| lane.role_spans.iter().filter(is_leading))
+            .flat_map(|span| [(span.from, 1), (span.to, -1)])
             .collect();
-        turns.push((self.at(), 0));
-        let turns = sorted(turns);
+        count_changes.push((self.at(), 0));
+        let count_changes = sorted(count_changes);
 
-        let mut spans = Vec::new();
-        let (mut leaders, mut since, mut open) = (0_i32, Time::ZERO, None);
-        for (at, change) in turns {
-            // What held from `since` to `at` is known only now that time moves on.
+        let mut periods = Vec::new();
+        let mut leader_count = 0_i32;
+        let mut since = Time::ZERO;
+        let mut period_start = None;
+        for (at, change) in count_changes {
+            // Test the count only when time advances, so that simultaneous changes are applied together.
             if at > since {
-                let holds = wanted(u32::try_from(leaders).unwrap_or(0));
-                match (holds, open) {
-                    (true, None) => open = Some(since),
+                let holds = condition(u32::try_from(leader_count).unwrap_or(0));
+                match (holds, period_start) {
+                    (true, None) => period_start = Some(since),
                     (false, Some(from)) => {
-                        spans.push((from, since));
-                        open = None;
+                        periods.push((from, since));
+                        period_start = None;
                     }
                     _ => {}
                 }
                 since = at;
             }
-            leaders += change;
+            leader_count += change;
         }
-        if let Some(from) = open {
-            spans.push((from, since));
+        if let Some(from) = period_start {
+            periods.push((from, since));
         }
-        spans
+        periods
     }
 
-    /// The epochs up to the moment that have had a leader, in ascending order.
-    fn led_epochs(&self) -> Vec<u64> {
-        let bands = self.story.server_lanes.iter().flat_map(|lane| &lane.role_spans);
-        let mut epochs: Vec<u64> =
-            bands.filter(|band| band.role.decides_writes() && band.status.is_up_or_paused()).map(|b| b.epoch).collect();
+    /// Returns the epochs that have had a leader so far, in ascending order.
+    fn epochs_with_leader(&self) -> Vec<u64> {
+        let spans = self.overview.server_lanes.iter().flat_map(|lane| &lane.role_spans);
+        let mut epochs: Vec<u64> = spans
+            .filter(|span| span.role.decides_writes() && span.status.is_up_or_paused())
+            .map(|span| span.epoch)
+            .collect();
         epochs = sorted(epochs);
         epochs.dedup();
         epochs
     }
 
-    pub(super) fn elections(&self, wanted: u32, holds: impl Fn(u64, u64) -> bool) -> Finding {
-        let epochs = self.led_epochs();
-        let had = epochs.len() as u64;
-        let word = self.view.epoch_word;
-        let found = match epochs.as_slice() {
-            [] => format!("no {word} had a leader"),
-            [one] => format!("only {word} {one} had a leader"),
-            many => {
-                let list: Vec<String> = many.iter().map(u64::to_string).collect();
-                format!("{had} {word}s had a leader: {}", list.join(", "))
+    pub(super) fn check_leader_count(&self, expected: u32) -> Finding {
+        let count = self.leaders().count() as u64;
+        let progress = Some(Unit::Count.meter(count, u64::from(expected)));
+        Finding { progress, ..self.describe_leaders(count == u64::from(expected)) }
+    }
+
+    pub(super) fn check_elections(&self, bound: u32, holds: impl Fn(u64, u64) -> bool) -> Finding {
+        let epochs = self.epochs_with_leader();
+        let count = epochs.len() as u64;
+        let epoch_word = self.view.epoch_word;
+        let description = match epochs.as_slice() {
+            [] => format!("no {epoch_word} had a leader"),
+            [epoch] => format!("only {epoch_word} {epoch} had a leader"),
+            epochs => {
+                let list: Vec<String> = epochs.iter().map(u64::to_string).collect();
+                format!("{count} {epoch_word}s had a leader: {}", list.join(", "))
             }
         };
         Finding {
-            progress: Some(Unit::Count.meter(had, u64::from(wanted))),
-            ..told(holds(had, u64::from(wanted)), found)
+            progress: Some(Unit::Count.meter(count, u64::from(bound))),
+            ..Finding::new(holds(count, u64::from(bound)), description)
         }
+    }
+
+    /// Returns a finding that lists the current leaders, highest epoch first.
+    pub(super) fn describe_leaders(&self, holds: bool) -> Finding {
+        let mut leaders: Vec<&NodeView> = Vec::new();
+        for node in self.leaders() {
+            let index = leaders.partition_point(|other| other.epoch >= node.epoch);
+            leaders.insert(index, node);
+        }
+        let epoch_word = self.view.epoch_word;
+        let clauses: Vec<String> =
+            leaders.iter().map(|node| format!("{} leads in {epoch_word} {}", node.name, node.epoch)).collect();
+        Finding::new(holds, if clauses.is_empty() { "nobody leads".to_owned() } else { clauses.join("; ") })
+    }
+
+    /// Tests a node, and describes its role and epoch.
+    pub(super) fn check_node(&self, name: &str, holds: impl Fn(&NodeView) -> bool) -> Finding {
+        let Some(node) = self.node(name) else { return Finding::unknown(format!("there is no node {name}")) };
+        let role = match (node.status, node.role) {
+            (Status::Down, _) => "is down".to_owned(),
+            (Status::Up | Status::Paused, Role::Follower) => ClaimedRole::Follows.to_string(),
+            (Status::Up | Status::Paused, Role::Candidate) => ClaimedRole::Asks.to_string(),
+            (Status::Up | Status::Paused, Role::Leader | Role::Standalone) => ClaimedRole::Leads.to_string(),
+        };
+        Finding::new(holds(node), format!("{name} {role} in {} {}", self.view.epoch_word, node.epoch))
     }
 }
 
-pub(super) fn plays(node: &NodeView, part: Part) -> bool {
-    let has_role = match part {
-        Part::Follows => node.role == Role::Follower,
-        Part::Asks => node.role == Role::Candidate,
-        Part::Leads => node.role.decides_writes(),
+pub(super) fn has_role(node: &NodeView, role: ClaimedRole) -> bool {
+    let matches_role = match role {
+        ClaimedRole::Follows => node.role == Role::Follower,
+        ClaimedRole::Asks => node.role == Role::Candidate,
+        ClaimedRole::Leads => node.role.decides_writes(),
     };
-    node.status.is_up_or_paused() && has_role
+    node.status.is_up_or_paused() && matches_role
 }

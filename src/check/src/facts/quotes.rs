@@ -1,11 +1,11 @@
-//! The events that predicates name by quoting words of their sentences.
+//! Finds the events that predicates refer to by quoting their descriptions.
 
 use model::view::EventView;
 use model::words::has_words;
 use registry::Run;
 use sim::Time;
 
-/// The events of one branch that match a quote. Putting events into words is slow, so each is read only once.
+/// The events of one branch that match a quote. Describing an event is slow, so each is read only once.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(crate) struct QuotedEvents {
     events: Vec<EventView>,
@@ -19,7 +19,8 @@ impl QuotedEvents {
             return;
         }
         // The last moment is read again, because the reader may have acted in it since.
-        let (from, until) = (self.read_until.min(run.cursor_time()), run.cursor_time());
+        let from = self.read_until.min(run.cursor_time());
+        let until = run.cursor_time();
         self.events.retain(|event| event.at < from);
         let is_quoted = |event: &EventView| quotes.iter().any(|quote| matches(event, quote));
         self.events.extend(run.events(from, until).into_iter().filter(is_quoted));

@@ -1,11 +1,13 @@
-//! Which faults a hunt stages, and how often: data.
+//! The kinds of fault that a hunt injects, and their relative frequencies.
 
 use core::fmt;
 use core::str::FromStr;
 
 use model::system::FaultSearchProfile;
 
-/// A kind of thing that a schedule does. Each needs its row in `TABLE`, or it is never drawn.
+use super::rng::RngStream;
+
+/// A kind of fault or request in a random schedule. Each needs an entry in `KINDS`, in the same order.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Kind {
     /// Cut one link, in one direction or both.
@@ -16,88 +18,93 @@ pub enum Kind {
     PartitionOneWay,
     /// Cut a server off from all others.
     Isolate,
-    /// Crash a server.
+    /// Crash a server, losing its unsynced writes.
     Crash,
-    /// Crash a server in the middle of writing.
+    /// Crash a server, keeping some of its unsynced writes.
     Torn,
-    /// Stall a server.
+    /// Suspend a server without losing its memory.
     Pause,
-    /// Make a server slow.
+    /// Make a server take up to 100 ms per input.
     Slow,
-    /// Let a clock drift, within what the protocol is told to expect.
+    /// Make a clock drift within the bound that the protocol assumes.
     Drift,
-    /// Let a clock's time of day jump.
+    /// Make a wall clock jump.
     Step,
-    /// Let links lose, repeat, reorder and hold up messages.
+    /// Make links drop, duplicate, reorder or delay messages.
     Shape,
-    /// Lose a message that is on its way.
+    /// Drop one message in flight.
     Drop,
-    /// Hold up a message that is on its way.
+    /// Delay one message in flight.
     Delay,
-    /// Let a message that is on its way arrive twice.
+    /// Duplicate one message in flight.
     Duplicate,
-    /// Let a server's timer run out.
+    /// Fire a server's timer early.
     Expire,
-    /// Ask a client for something.
+    /// Make a client send a request.
     Request,
-    /// Hand the leadership over.
+    /// Transfer leadership.
     Transfer,
-    /// Change who is a member.
+    /// Change the cluster's membership.
     Members,
-    /// Take a snapshot.
+    /// Compact a server's log into a snapshot.
     Compact,
-    /// Empty a server's disk.
+    /// Crash a server and erase its disk.
     Wipe,
-    /// Let a server's fsync lie for a while.
+    /// Make a server's fsync report success without persisting anything.
     Lie,
-    /// Let a clock drift by more than the protocol is told to expect.
+    /// Make a clock drift beyond the bound that the protocol assumes.
     WildDrift,
 }
 
-/// A kind with its word on the command line, how often it comes among the others, and, if not every protocol claims to
-/// survive it, why.
-struct Row(Kind, &'static str, u32, Option<&'static str>);
+struct KindInfo {
+    kind: Kind,
+    name: &'static str,
+    weight: u32,
+    opt_in_reason: Option<&'static str>,
+}
 
-const TABLE: [Row; 22] = [
-    Row(Kind::Cut, "cut", 6, None),
-    Row(Kind::Partition, "partition", 6, None),
-    Row(Kind::PartitionOneWay, "partition-one-way", 3, None),
-    Row(Kind::Isolate, "isolate", 6, None),
-    Row(Kind::Crash, "crash", 10, None),
-    Row(Kind::Torn, "torn", 4, None),
-    Row(Kind::Pause, "pause", 5, None),
-    Row(Kind::Slow, "slow", 3, None),
-    Row(Kind::Drift, "drift", 2, None),
-    Row(Kind::Step, "step", 2, None),
-    Row(Kind::Shape, "shape", 5, None),
-    Row(Kind::Drop, "drop", 4, None),
-    Row(Kind::Delay, "delay", 4, None),
-    Row(Kind::Duplicate, "duplicate", 4, None),
-    Row(Kind::Expire, "expire", 5, None),
-    Row(Kind::Request, "request", 10, None),
-    Row(Kind::Transfer, "transfer", 3, None),
-    Row(Kind::Members, "members", 4, None),
-    Row(Kind::Compact, "compact", 2, None),
-    Row(
-        Kind::Wipe,
-        "wipe",
-        3,
-        Some(
-            "a server that forgets its term, vote and log under its old name breaks what Raft assumes of its disk; \
-             protocols that refill a disk from the other copies go through this unasked",
-        ),
+impl KindInfo {
+    const fn new(kind: Kind, name: &'static str, weight: u32) -> Self {
+        Self { kind, name, weight, opt_in_reason: None }
+    }
+
+    const fn opt_in(self, reason: &'static str) -> Self {
+        Self { opt_in_reason: Some(reason), ..self }
+    }
+}
+
+const KINDS: [KindInfo; 22] = [
+    KindInfo::new(Kind::Cut, "cut", 6),
+    KindInfo::new(Kind::Partition, "partition", 6),
+    KindInfo::new(Kind::PartitionOneWay, "partition-one-way", 3),
+    KindInfo::new(Kind::Isolate, "isolate", 6),
+    KindInfo::new(Kind::Crash, "crash", 10),
+    KindInfo::new(Kind::Torn, "torn", 4),
+    KindInfo::new(Kind::Pause, "pause", 5),
+    KindInfo::new(Kind::Slow, "slow", 3),
+    KindInfo::new(Kind::Drift, "drift", 2),
+    KindInfo::new(Kind::Step, "step", 2),
+    KindInfo::new(Kind::Shape, "shape", 5),
+    KindInfo::new(Kind::Drop, "drop", 4),
+    KindInfo::new(Kind::Delay, "delay", 4),
+    KindInfo::new(Kind::Duplicate, "duplicate", 4),
+    KindInfo::new(Kind::Expire, "expire", 5),
+    KindInfo::new(Kind::Request, "request", 10),
+    KindInfo::new(Kind::Transfer, "transfer", 3),
+    KindInfo::new(Kind::Members, "members", 4),
+    KindInfo::new(Kind::Compact, "compact", 2),
+    KindInfo::new(Kind::Wipe, "wipe", 3).opt_in(
+        "Raft assumes that a server never forgets its term, vote and log; \
+         protocols that restore a disk from other replicas get this fault by default",
     ),
-    Row(Kind::Lie, "lie", 3, Some("a server that answers for what its disk has not kept breaks the same assumption")),
-    Row(
-        Kind::WildDrift,
-        "wild-drift",
-        3,
-        Some("a leader's lease is sound only while clocks drift by less than the bound that it is told"),
-    ),
+    KindInfo::new(Kind::Lie, "lie", 3)
+        .opt_in("a server that acknowledges writes its disk hasn't stored breaks the same assumption"),
+    KindInfo::new(Kind::WildDrift, "wild-drift", 3)
+        .opt_in("a leader's lease is safe only while clock drift stays within the configured bound"),
 ];
 
-/// The usual kinds and their weights for a protocol with a workload, which brings its own requests.
-const WITH_WORKLOAD: [(Kind, u32); 9] = [
+/// The default kinds and weights for a protocol with a workload, which supplies its own requests.
+const WORKLOAD_WEIGHTS: [(Kind, u32); 9] = [
     (Kind::Cut, 8),
     (Kind::Partition, 4),
     (Kind::Isolate, 2),
@@ -110,23 +117,22 @@ const WITH_WORKLOAD: [(Kind, u32); 9] = [
 ];
 
 impl Kind {
-    /// All kinds.
     pub fn all() -> impl Iterator<Item = Self> {
-        TABLE.iter().map(|row| row.0)
+        KINDS.iter().map(|info| info.kind)
     }
 
-    fn row(self) -> &'static Row {
-        &TABLE[self as usize]
+    fn info(self) -> &'static KindInfo {
+        &KINDS[self as usize]
     }
 
-    /// Its word on the command line.
+    /// Returns the name used on the command line and in lesson files.
     pub fn word(self) -> &'static str {
-        self.row().1
+        self.info().name
     }
 
-    /// Why not every protocol claims to survive it; `None` if all do.
+    /// Returns the reason why this kind is off by default, or `None` if every protocol must survive it.
     pub fn beyond(self) -> Option<&'static str> {
-        self.row().3
+        self.info().opt_in_reason
     }
 }
 
@@ -136,86 +142,88 @@ impl fmt::Display for Kind {
     }
 }
 
-/// Why a word names no kind.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct NoSuchKind(String);
+pub struct ParseFaultKindError(String);
 
-impl fmt::Display for NoSuchKind {
+impl fmt::Display for ParseFaultKindError {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let words: Vec<&str> = Kind::all().map(Kind::word).collect();
-        write!(f, "there is no kind of fault `{}`; the kinds are {}", self.0, words.join(", "))
+        let names: Vec<&str> = Kind::all().map(Kind::word).collect();
+        write!(f, "there is no kind of fault `{}`; the kinds are {}", self.0, names.join(", "))
     }
 }
 
-impl std::error::Error for NoSuchKind {}
+impl std::error::Error for ParseFaultKindError {}
 
 impl FromStr for Kind {
-    type Err = NoSuchKind;
+    type Err = ParseFaultKindError;
 
-    fn from_str(word: &str) -> Result<Self, NoSuchKind> {
-        Self::all().find(|kind| kind.word() == word).ok_or_else(|| NoSuchKind(word.to_owned()))
+    fn from_str(name: &str) -> Result<Self, ParseFaultKindError> {
+        Self::all().find(|kind| kind.word() == name).ok_or_else(|| ParseFaultKindError(name.to_owned()))
     }
 }
 
-/// Kinds with their weights: how often each comes compared with the others.
+/// A weighted set of fault kinds.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Mix {
-    /// Each kind at most once.
+    /// Relative frequencies. Each kind appears at most once.
     pub weights: Vec<(Kind, u32)>,
-    /// Whether what the protocol claims to survive besides is among them.
-    claimed: bool,
+    /// Whether the protocol may add and remove kinds, which it may not if the user chose them.
+    is_default: bool,
 }
 
-/// Everything that the protocol claims to survive.
+/// Every kind that the protocol claims to survive.
 impl Default for Mix {
     fn default() -> Self {
-        Self { claimed: true, ..Self::of(Kind::all().filter(|kind| kind.beyond().is_none())) }
+        Self { is_default: true, ..Self::of(Kind::all().filter(|kind| kind.beyond().is_none())) }
     }
 }
 
 impl Mix {
-    /// These kinds, with their usual weights.
+    /// Returns a mix of exactly these kinds, with their default weights.
     pub fn of(kinds: impl IntoIterator<Item = Kind>) -> Self {
-        Self { weights: kinds.into_iter().map(|kind| (kind, kind.row().2)).collect(), claimed: false }
+        Self { weights: kinds.into_iter().map(|kind| (kind, kind.info().weight)).collect(), is_default: false }
     }
 
-    /// The same for a protocol. Where a copy is left, a store refills an empty disk from it; where none is, what was there
-    /// is lost, and no promise is about that.
-    pub(super) fn fitting(&self, protocol: &FaultSearchProfile) -> Self {
-        let more = (self.claimed && protocol.recovers_wiped_disks).then_some(&Kind::Wipe);
-        let kinds = self.weights.iter().map(|(kind, _)| kind).chain(more).copied();
-        if protocol.workload.is_none() {
+    /// Adapts the mix to a protocol. By default, disks are wiped only if it can restore them from other replicas.
+    pub(super) fn for_protocol(&self, profile: &FaultSearchProfile) -> Self {
+        let wipe = (self.is_default && profile.recovers_wiped_disks).then_some(&Kind::Wipe);
+        let kinds = self.weights.iter().map(|(kind, _)| kind).chain(wipe).copied();
+        if profile.workload.is_none() {
             return Self::of(kinds);
         }
-        let weight = |kind| WITH_WORKLOAD.iter().find(|(listed, _)| *listed == kind).copied();
-        let asked_for = |kind: Kind| (!self.claimed && kind != Kind::Request).then_some((kind, kind.row().2));
-        Self { weights: kinds.filter_map(|kind| weight(kind).or_else(|| asked_for(kind))).collect(), claimed: false }
+        let with_weight = |kind: Kind| {
+            let listed = WORKLOAD_WEIGHTS.iter().find(|(listed, _)| *listed == kind).copied();
+            let is_chosen_by_user = !self.is_default && kind != Kind::Request;
+            listed.or(is_chosen_by_user.then_some((kind, kind.info().weight)))
+        };
+        Self { weights: kinds.filter_map(with_weight).collect(), is_default: false }
     }
 
     pub(super) fn has(&self, kind: Kind) -> bool {
         self.weights.iter().any(|(other, _)| *other == kind)
     }
 
-    /// Some of them. Never none, unless there are none.
-    pub(super) fn some(&self, mut wanted: impl FnMut() -> bool) -> Self {
-        let weights: Vec<(Kind, u32)> = self.weights.iter().copied().filter(|_| wanted()).collect();
+    /// Returns a random half of the kinds, or all of them if that half is empty.
+    pub(super) fn random_subset(&self, rng: &mut RngStream) -> Self {
+        let weights: Vec<(Kind, u32)> = self.weights.iter().copied().filter(|_| rng.one_in(2)).collect();
         if weights.is_empty() { self.clone() } else { Self { weights, ..*self } }
     }
 
-    /// The kind at this place, if each kind has as many places as its weight. `None` past the last.
-    pub(super) fn at(&self, mut place: u64) -> Option<Kind> {
+    /// Lays the weights end to end, and returns the kind at `offset`.
+    fn kind_at(&self, mut offset: u64) -> Option<Kind> {
         for &(kind, weight) in &self.weights {
-            match place.checked_sub(u64::from(weight)) {
+            match offset.checked_sub(u64::from(weight)) {
                 None => return Some(kind),
-                Some(rest) => place = rest,
+                Some(rest) => offset = rest,
             }
         }
         None
     }
 
-    /// How many places there are.
-    pub(super) fn places(&self) -> u64 {
-        self.weights.iter().map(|(_, weight)| u64::from(*weight)).sum()
+    /// Picks a kind with a probability proportional to its weight. Returns `None` if the mix is empty.
+    pub(super) fn pick(&self, rng: &mut RngStream) -> Option<Kind> {
+        let total_weight = self.weights.iter().map(|(_, weight)| u64::from(*weight)).sum();
+        self.kind_at(rng.below(total_weight))
     }
 }
 
@@ -226,30 +234,30 @@ mod tests {
     use super::*;
 
     #[test]
-    fn every_kind_stands_at_its_own_row_and_reads_back_from_its_word() {
-        for (place, kind) in Kind::all().enumerate() {
-            assert_eq!(kind as usize, place, "{kind}");
+    fn the_table_is_in_variant_order_and_every_name_parses() {
+        for (index, kind) in Kind::all().enumerate() {
+            assert_eq!(kind as usize, index, "{kind}");
             assert_eq!(kind.word().parse(), Ok(kind));
         }
         assert!("flood".parse::<Kind>().unwrap_err().to_string().contains("cut, partition, "));
     }
 
     #[test]
-    fn what_a_protocol_does_not_claim_to_survive_is_off_unless_asked_for() {
-        let has = |protocol: &ProtocolConfig, kind| {
-            Mix::default().fitting(&protocol.fault_search_profile(3)).weights.iter().any(|(other, _)| *other == kind)
-        };
-        let (raft, quorum) = (ProtocolConfig::Raft(Default::default()), ProtocolConfig::Quorum(Default::default()));
+    fn faults_that_a_protocol_need_not_survive_are_off_by_default() {
+        let has =
+            |protocol: &ProtocolConfig, kind| Mix::default().for_protocol(&protocol.fault_search_profile(3)).has(kind);
+        let raft = ProtocolConfig::Raft(Default::default());
+        let quorum = ProtocolConfig::Quorum(Default::default());
         for kind in [Kind::Lie, Kind::WildDrift] {
             assert!(kind.beyond().is_some() && !has(&raft, kind) && !has(&quorum, kind), "{kind}");
         }
-        assert!(!has(&raft, Kind::Wipe) && has(&quorum, Kind::Wipe), "where a copy is left, a store refills a disk");
+        assert!(!has(&raft, Kind::Wipe) && has(&quorum, Kind::Wipe), "only the quorum store restores wiped disks");
         assert_eq!(
-            Mix::of([Kind::Crash]).fitting(&quorum.fault_search_profile(3)),
+            Mix::of([Kind::Crash]).for_protocol(&quorum.fault_search_profile(3)),
             Mix::of([Kind::Crash]),
-            "asked for, it is what was asked for"
+            "an explicit mix gains no kinds"
         );
-        assert_eq!(Mix::of([Kind::Wipe]).at(2), Some(Kind::Wipe));
-        assert_eq!(Mix::of([Kind::Wipe]).at(3), None);
+        assert_eq!(Mix::of([Kind::Wipe]).kind_at(2), Some(Kind::Wipe));
+        assert_eq!(Mix::of([Kind::Wipe]).kind_at(3), None);
     }
 }

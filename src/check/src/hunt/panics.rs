@@ -1,42 +1,43 @@
-//! Panics inside a run: they are findings, too.
+//! Catches panics inside a run, so that a hunt can report and shrink them like any other failure.
 
 use std::any::Any;
 use std::cell::{Cell, RefCell};
 use std::panic::{AssertUnwindSafe, PanicHookInfo, catch_unwind, set_hook, take_hook};
 use std::sync::Once;
 
-static HOOKED: Once = Once::new();
+static INSTALL_HOOK: Once = Once::new();
 
 thread_local! {
-    /// Whether this thread catches what panics, so that nothing needs to be printed.
-    static CATCHES: Cell<bool> = const { Cell::new(false) };
-    /// Where it panicked last.
-    static PLACE: RefCell<Option<String>> = const { RefCell::new(None) };
+    /// Whether this thread is inside [`catch_panic`], where panics aren't printed.
+    static IS_CATCHING: Cell<bool> = const { Cell::new(false) };
+    /// The `file:line` of this thread's latest panic.
+    static PANIC_LOCATION: RefCell<Option<String>> = const { RefCell::new(None) };
 }
 
-/// What the function returns, or what it panicked with and where, as a phrase. What it left behind may be in the middle
-/// of a step: fit to be looked at, not to be run on.
-pub(super) fn caught<T>(function: impl FnOnce() -> T) -> Result<T, String> {
-    HOOKED.call_once(|| {
-        let usual = take_hook();
-        set_hook(Box::new(move |info| if CATCHES.get() { remember(info) } else { usual(info) }));
+/// Calls `function`, and turns a panic into an error of the form `message at file:line`.
+///
+/// A run that panicked may be in the middle of a step. It can be inspected, but must not be continued.
+pub(super) fn catch_panic<T>(function: impl FnOnce() -> T) -> Result<T, String> {
+    INSTALL_HOOK.call_once(|| {
+        let previous_hook = take_hook();
+        set_hook(Box::new(move |info| if IS_CATCHING.get() { record_location(info) } else { previous_hook(info) }));
     });
-    let before = CATCHES.replace(true);
+    let was_catching = IS_CATCHING.replace(true);
     let result = catch_unwind(AssertUnwindSafe(function));
-    CATCHES.set(before);
+    IS_CATCHING.set(was_catching);
     result.map_err(|payload| {
-        let place = PLACE.take().unwrap_or_else(|| "an unknown place".to_owned());
-        format!("{} at {place}", message(&*payload))
+        let location = PANIC_LOCATION.take().unwrap_or_else(|| "an unknown location".to_owned());
+        format!("{} at {location}", panic_message(&*payload))
     })
 }
 
-fn remember(info: &PanicHookInfo<'_>) {
-    PLACE.set(info.location().map(|location| format!("{}:{}", location.file(), location.line())));
+fn record_location(info: &PanicHookInfo<'_>) {
+    PANIC_LOCATION.set(info.location().map(|location| format!("{}:{}", location.file(), location.line())));
 }
 
-fn message(payload: &(dyn Any + Send)) -> String {
+fn panic_message(payload: &(dyn Any + Send)) -> String {
     let text = payload.downcast_ref::<&str>().map(|text| (*text).to_owned());
-    text.or_else(|| payload.downcast_ref::<String>().cloned()).unwrap_or_else(|| "something".to_owned())
+    text.or_else(|| payload.downcast_ref::<String>().cloned()).unwrap_or_else(|| "a panic without a message".to_owned())
 }
 
 #[cfg(test)]
@@ -44,24 +45,24 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_panic_is_told_with_its_message_and_its_place() {
-        assert_eq!(caught(|| 7), Ok(7));
-        let told = caught(|| panic!("a constant")).expect_err("it panics");
-        assert!(told.starts_with("a constant at ") && told.contains("panics.rs:"), "{told}");
-        let told = caught(|| panic!("the number {}", 7)).expect_err("it panics");
-        assert!(told.starts_with("the number 7 at "), "{told}");
+    fn a_panic_is_reported_with_its_message_and_location() {
+        assert_eq!(catch_panic(|| 7), Ok(7));
+        let error = catch_panic(|| panic!("a constant")).expect_err("the closure panics");
+        assert!(error.starts_with("a constant at ") && error.contains("panics.rs:"), "{error}");
+        let error = catch_panic(|| panic!("the number {}", 7)).expect_err("the closure panics");
+        assert!(error.starts_with("the number 7 at "), "{error}");
     }
 
     #[test]
-    fn what_a_panic_leaves_behind_can_be_looked_at() {
+    fn state_can_be_inspected_after_a_panic() {
         let mut steps = 0;
-        let told = caught(|| {
+        let result = catch_panic(|| {
             for _ in 0..5 {
                 steps += 1;
                 assert!(steps < 3, "three steps");
             }
         });
-        assert!(told.is_err());
+        assert!(result.is_err());
         assert_eq!(steps, 3);
     }
 }

@@ -1,27 +1,23 @@
-//! The names that predicates speak of. Each has to mean something in the run that the predicate is judged on.
+//! Lists the names that a predicate refers to, so that they can be validated against its lab.
 
 use super::Predicate;
 
-/// A name in a predicate, and what it is of.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Name<'p> {
-    /// A node's.
     Node(&'p str),
-    /// A client's.
     Client(&'p str),
-    /// A key's, in the store.
+    /// A key in the key-value store.
     Key(&'p str),
-    /// A row's, in a node's state.
+    /// A row in a node's inspector.
     Row(&'p str),
-    /// A promise's.
     Promise(&'p str),
-    /// A figure's.
     Figure(&'p str),
 }
 
 impl Predicate {
-    /// The names that it speaks of, in the order of its fields.
+    /// Returns the names in this predicate and its operands, in field order.
     pub fn names(&self) -> Vec<Name<'_>> {
+        // The patterns avoid `..`, so that the compiler points here when a field is added.
         match self {
             Self::LeaderIn(on)
             | Self::Settled { on, at_least: _ }

@@ -1,4 +1,4 @@
-//! Hunting through two-phase commit: each broken rule and each guess is found, and nothing else is.
+//! Hunts in two-phase commit. Every broken rule and heuristic decision is caught, and the correct protocol survives.
 
 use check::hunt::{Found, Judge, Options};
 use model::op::OpKind;
@@ -10,43 +10,56 @@ use sim::{Span, Time};
 
 const END: Time = Time(24_000_000);
 
-type Change = fn(&mut CommitConfig);
+type Configure = fn(&mut CommitConfig);
 
-fn found(nodes: &str, change: Change, seeds: u64) -> Option<Found> {
+fn hunt_with(nodes: &str, configure: Configure, seeds: u64) -> Option<Found> {
     let mut config = CommitConfig::default();
-    change(&mut config);
-    let client = |name, every| ClientConfig { op_kinds: vec![OpKind::Append], ..writer(name, every, 3_000) };
+    configure(&mut config);
+    let client =
+        |name, interval_ms| ClientConfig { op_kinds: vec![OpKind::Append], ..writer(name, interval_ms, 3_000) };
     let clients = vec![client("c1", 210), client("c2", 370)];
     let scenario = testing::scenario(ProtocolConfig::Commit(config), nodes.chars(), clients, END);
-    let judge = Judge { live: Some(Span::from_secs(8)), ..Judge::default() };
-    let options = Options { judge, seeds: 0..seeds, until: END, jobs: 2, shrink_runs: 300, ..Options::default() };
-    crate::common::found(&scenario, &options)
+    let checker = Judge { live: Some(Span::from_secs(8)), ..Judge::default() };
+    let options =
+        Options { judge: checker, seeds: 0..seeds, until: END, jobs: 2, shrink_runs: 300, ..Options::default() };
+    crate::common::find_failure(&scenario, &options)
 }
 
 #[test]
-fn each_broken_rule_and_each_guess_is_found_and_shrunk() {
-    let cases: [Change; 4] = [
+fn each_broken_rule_and_heuristic_decision_is_found_and_shrunk() {
+    let cases: [Configure; 4] = [
         |config| config.broken_rules.vote_before_fsync = true,
         |config| config.broken_rules.announce_before_logging = true,
         |config| config.in_doubt_policy = InDoubtPolicy::Abort,
         |config| config.in_doubt_policy = InDoubtPolicy::Commit,
     ];
-    for (nth, change) in cases.into_iter().enumerate() {
-        let found = found("CNS", change, 200).unwrap_or_else(|| panic!("case {nth} breaks nothing"));
-        assert!(["One outcome", "Unanimity", "Commits last"].contains(&&*found.shrunk_broken.promise), "case {nth}");
-        assert!(found.shrunk.script.len() <= 12, "case {nth} is shrunk: {:#?}", found.shrunk.script);
+    for (index, configure) in cases.into_iter().enumerate() {
+        let failure = hunt_with("CNS", configure, 200).unwrap_or_else(|| panic!("case {index} breaks nothing"));
+        assert!(
+            ["One outcome", "Unanimity", "Commits last"].contains(&&*failure.shrunk_broken.promise),
+            "case {index}"
+        );
+        assert!(
+            failure.shrunk.script.len() <= 12,
+            "case {index}: too many actions after shrinking: {:#?}",
+            failure.shrunk.script
+        );
     }
 }
 
 #[test]
-fn with_the_rules_kept_nothing_breaks_and_every_transfer_ends() {
-    let cases: [(&str, Change); 4] = [
+fn the_correct_protocol_keeps_its_promises_and_finishes_every_transfer() {
+    let cases: [(&str, Configure); 4] = [
         ("CNS", |_| ()),
         ("ABCNS", |_| ()),
         ("CDNS", |config| config.is_replicated = false),
         ("ABCNS", |config| config.method = Method::Saga),
     ];
-    for (nth, (nodes, change)) in cases.into_iter().enumerate() {
-        assert_eq!(found(nodes, change, 30).map(|found| (found.seed, found.shrunk_broken)), None, "case {nth}");
+    for (index, (nodes, configure)) in cases.into_iter().enumerate() {
+        assert_eq!(
+            hunt_with(nodes, configure, 30).map(|failure| (failure.seed, failure.shrunk_broken)),
+            None,
+            "case {index}"
+        );
     }
 }

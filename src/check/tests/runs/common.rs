@@ -1,12 +1,11 @@
-//! What the tests of hunts share.
+//! Helpers shared by the hunt tests.
 
 use check::hunt::{Found, Options, Outcome, hunt};
 use registry::Scenario;
 
-/// What a hunt finds, if anything.
-pub(crate) fn found(scenario: &Scenario, options: &Options) -> Option<Found> {
-    match hunt(scenario, options, |_| {}).expect("the scenario can be run") {
+pub(crate) fn find_failure(scenario: &Scenario, options: &Options) -> Option<Found> {
+    match hunt(scenario, options, |_| {}).expect("the scenario is valid") {
         Outcome::Clean(_) => None,
-        Outcome::Found(found) => Some(*found),
+        Outcome::Found(failure) => Some(*failure),
     }
 }

@@ -1,6 +1,6 @@
-//! Hunting in the coordination service: each broken rule is found and shrunk, and with the rules kept nothing is.
+//! Hunts in the coordination service. Every broken rule is caught, and the correct protocol survives.
 
-use check::hunt::judge::WORKS_AGAIN;
+use check::hunt::checker::PROGRESS_AFTER_FAULTS;
 use check::hunt::{Found, Judge, Kind, Mix, Options};
 use model::op::OpKind;
 use model::scenario::ClientConfig;
@@ -9,19 +9,26 @@ use protocol_coordination::CoordinationConfig;
 use registry::{ProtocolConfig, Scenario};
 use sim::{Span, Time};
 
-use crate::lost_disks::{figure, is_broken, runs, told};
+use crate::all_faults::{count_events, figure, is_broken, runs_with_all_faults};
 
 const END: Time = Time(30_000_000);
 
 /// Three servers, two cashiers with their book, two shops, their operator, and a client that watches two keys.
-fn scenario(change: fn(&mut CoordinationConfig)) -> Scenario {
-    let ms = Span::from_millis;
-    let mut config = CoordinationConfig { cashier_count: 2, shop_count: 2, ..CoordinationConfig::default() };
-    (config.session_timeout, config.ping_interval, config.request_timeout, config.cashier_step_delay) =
-        (ms(600), ms(200), ms(200), ms(50));
-    change(&mut config);
-    let client =
-        |name: &str, every, does: &[OpKind]| ClientConfig { op_kinds: does.to_vec(), ..writer(name, every, 1_000) };
+fn scenario(configure: fn(&mut CoordinationConfig)) -> Scenario {
+    let mut config = CoordinationConfig {
+        cashier_count: 2,
+        shop_count: 2,
+        session_timeout: Span::from_millis(600),
+        ping_interval: Span::from_millis(200),
+        request_timeout: Span::from_millis(200),
+        cashier_step_delay: Span::from_millis(50),
+        ..CoordinationConfig::default()
+    };
+    configure(&mut config);
+    let client = |name: &str, interval_ms, op_kinds: &[OpKind]| ClientConfig {
+        op_kinds: op_kinds.to_vec(),
+        ..writer(name, interval_ms, 1_000)
+    };
     let nodes = ["S1", "S2", "S3", "A", "B", "Book", "P", "Q"];
     let clients = vec![
         client("c1", 170, &[OpKind::Put, OpKind::Cas, OpKind::Delete]),
@@ -30,20 +37,21 @@ fn scenario(change: fn(&mut CoordinationConfig)) -> Scenario {
     Scenario { seed: 0, ..testing::scenario(ProtocolConfig::Coordination(config), nodes, clients, END) }
 }
 
-fn found(change: fn(&mut CoordinationConfig), promise: Option<&str>, seeds: u64) -> Option<Found> {
-    let judge = Judge { promise: promise.map(str::to_owned), live: Some(Span::from_secs(7)), ..Judge::default() };
-    let options = Options { judge, seeds: 0..seeds, until: END, jobs: 2, shrink_runs: 300, ..Options::default() };
-    crate::common::found(&scenario(change), &options)
+fn hunt_with(configure: fn(&mut CoordinationConfig), promise: Option<&str>, seeds: u64) -> Option<Found> {
+    let checker = Judge { promise: promise.map(str::to_owned), live: Some(Span::from_secs(7)), ..Judge::default() };
+    let options =
+        Options { judge: checker, seeds: 0..seeds, until: END, jobs: 2, shrink_runs: 300, ..Options::default() };
+    crate::common::find_failure(&scenario(configure), &options)
 }
 
-/// What is changed, and the promise that breaks.
+/// A change to the configuration, and the promise that it violates.
 type Case = (fn(&mut CoordinationConfig), &'static str);
 
 const CASES: [Case; 9] = [
     (|config| config.broken_rules.expire_by_client_clock = true, "One holder"),
     (|config| config.broken_rules.expire_by_client_clock = true, "Same order"),
     (|config| config.broken_rules.lose_watches_on_reconnect = true, "Notice first"),
-    (|config| config.broken_rules.lose_watches_on_reconnect = true, WORKS_AGAIN),
+    (|config| config.broken_rules.lose_watches_on_reconnect = true, PROGRESS_AFTER_FAULTS),
     (|config| config.broken_rules.fence_writes_only = true, "Book and till"),
     (|config| config.broken_rules.reorder_watch_events = true, "Notice first"),
     (|config| config.broken_rules.reorder_watch_events = true, "Never back"),
@@ -53,25 +61,29 @@ const CASES: [Case; 9] = [
 
 #[test]
 fn each_broken_rule_is_found_and_shrunk() {
-    for (nth, (change, promise)) in CASES.into_iter().enumerate() {
-        let found =
-            found(change, Some(promise), 1_000).unwrap_or_else(|| panic!("case {nth}: nothing breaks {promise}"));
-        assert_eq!(found.shrunk_broken.promise, promise, "case {nth}");
-        assert!(found.shrunk.script.len() <= 12, "case {nth} is shrunk: {:#?}", found.shrunk.script);
+    for (index, (configure, promise)) in CASES.into_iter().enumerate() {
+        let failure = hunt_with(configure, Some(promise), 1_000)
+            .unwrap_or_else(|| panic!("case {index}: nothing breaks {promise}"));
+        assert_eq!(failure.shrunk_broken.promise, promise, "case {index}");
+        assert!(
+            failure.shrunk.script.len() <= 12,
+            "case {index}: too many actions after shrinking: {:#?}",
+            failure.shrunk.script
+        );
     }
 }
 
 #[test]
-fn with_the_rules_kept_nothing_breaks_and_all_get_back_to_work() {
-    assert_eq!(found(|_| (), None, 60).map(|found| (found.seed, found.shrunk_broken)), None);
+fn the_correct_protocol_keeps_its_promises_and_recovers() {
+    assert_eq!(hunt_with(|_| (), None, 60).map(|failure| (failure.seed, failure.shrunk_broken)), None);
 }
 
 #[test]
-fn whatever_disks_are_lost_the_till_is_counted_and_a_wrong_book_is_noticed() {
+fn after_disk_loss_payouts_are_counted_and_a_wrong_book_is_reported() {
     let mut wrong_books = 0;
-    for (seed, run) in runs(&scenario(|_| ()), 40) {
+    for (seed, run) in runs_with_all_faults(&scenario(|_| ()), 40) {
         let paid = figure(&run, "Paid out");
-        assert_eq!(paid, 10 * told(&run, "Book accepts"), "seed {seed}");
+        assert_eq!(paid, 10 * count_events(&run, "Book accepts"), "seed {seed}");
         let is_wrong = paid != figure(&run, "Taken off the book");
         assert!(!is_wrong || is_broken(&run, "Book and till"), "seed {seed}");
         wrong_books += u32::from(is_wrong);
@@ -80,11 +92,15 @@ fn whatever_disks_are_lost_the_till_is_counted_and_a_wrong_book_is_noticed() {
 }
 
 #[test]
-fn shrinking_leaves_each_name_its_role() {
-    let (mix, judge) =
-        (Mix::of([Kind::Crash, Kind::Wipe]), Judge { promise: Some("Book and till".to_owned()), ..Judge::default() });
-    let options = Options { mix, judge, seeds: 0..50, until: END, shrink_runs: 300, ..Options::default() };
-    let found = crate::common::found(&scenario(|_| ()), &options).expect("a wiped book is wrong");
-    assert!(found.shrunk.nodes.len() < 8, "a server can go");
-    assert!(found.shrunk.nodes.ends_with(&["A", "B", "Book", "P", "Q"].map(str::to_owned)), "{:?}", found.shrunk.nodes);
+fn shrinking_preserves_the_role_of_each_node() {
+    let mix = Mix::of([Kind::Crash, Kind::Wipe]);
+    let checker = Judge { promise: Some("Book and till".to_owned()), ..Judge::default() };
+    let options = Options { mix, judge: checker, seeds: 0..50, until: END, shrink_runs: 300, ..Options::default() };
+    let failure = crate::common::find_failure(&scenario(|_| ()), &options).expect("a wiped book is wrong");
+    assert!(failure.shrunk.nodes.len() < 8, "a server should have been removed");
+    assert!(
+        failure.shrunk.nodes.ends_with(&["A", "B", "Book", "P", "Q"].map(str::to_owned)),
+        "{:?}",
+        failure.shrunk.nodes
+    );
 }

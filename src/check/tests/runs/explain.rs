@@ -1,18 +1,18 @@
-//! What is said of a history that fails: the window, the sentence, and the likely cause.
+//! Explanations of non-linearizable histories: the witness, its sentence, and the likely cause.
 
 use check::history::{
     Cause, Datum, Diagnosis, Event, Function, History, Kind, Level, Options, Recorder, Report, Verdict, Witness,
     diagnose, failures, judge,
 };
 
-/// A history, briefly: `0 invoke write 1`, with text in quotes, a pair as `1,2`.
-fn history(brief: &str) -> History {
+/// Parses one event per line, such as `0 invoke write 1`. Text is quoted, and a pair is written `1,2`.
+fn history(source: &str) -> History {
     let datum = |text: &str| match text.strip_prefix('"') {
         Some(text) => Datum::Text(text.trim_end_matches('"').to_owned()),
         None => text.parse().map_or_else(|_| Datum::Bool(text == "true"), Datum::Int),
     };
     let mut recorder = Recorder::new();
-    for (line, number) in brief.lines().map(str::trim).filter(|line| !line.is_empty()).zip(1..) {
+    for (line, number) in source.lines().map(str::trim).filter(|line| !line.is_empty()).zip(1..) {
         let mut words = line.split(' ');
         let mut next = || words.next().unwrap_or_default();
         let process = format!("C{}", next());
@@ -37,7 +37,7 @@ fn history(brief: &str) -> History {
         let value = match next() {
             "" => Datum::Nil,
             pair if pair.contains(',') => Datum::List(pair.split(',').map(datum).collect()),
-            one => datum(one),
+            single => datum(single),
         };
         let event = Event { process, kind, function, key: Datum::Nil, value, time: None };
         recorder.take(number, event).expect("the history is well formed");
@@ -45,28 +45,28 @@ fn history(brief: &str) -> History {
     recorder.finish()
 }
 
-fn judged(history: &History) -> Report {
-    judge(history, &[Level::Linearizable], Options::default()).expect("there is a model for it")
+fn check_linearizability(history: &History) -> Report {
+    judge(history, &[Level::Linearizable], Options::default()).expect("the operations fit one model")
 }
 
-fn failure(history: &History) -> (Witness, Diagnosis) {
-    let report = judged(history);
+fn explain_failure(history: &History) -> (Witness, Diagnosis) {
+    let report = check_linearizability(history);
     let Verdict::Fails(witness) = &report.verdicts[0].1 else { panic!("{report:?}") };
     ((**witness).clone(), diagnose(history, report.kind, witness))
 }
 
-/// Checks the sentence, the cause, and what could have been answered instead.
+/// Asserts the witness's sentence, the likely cause, and the explanation of that cause.
 #[track_caller]
-fn check(brief: &str, sentence: &str, cause: Option<Cause>, told: &str) {
-    let (witness, diagnosis) = failure(&history(brief));
-    assert_eq!((witness.sentence.as_str(), diagnosis.cause, diagnosis.told.as_str()), (sentence, cause, told));
+fn assert_diagnosis(source: &str, sentence: &str, cause: Option<Cause>, explanation: &str) {
+    let (witness, diagnosis) = explain_failure(&history(source));
+    assert_eq!((witness.sentence.as_str(), diagnosis.cause, diagnosis.told.as_str()), (sentence, cause, explanation));
 }
 
 const UNKNOWN_NOT_FAILED: &str = "What may have taken effect has to end as unknown, not as failed.";
 
 #[test]
 fn a_value_whose_write_was_reported_as_failed_is_traced_to_it() {
-    check(
+    assert_diagnosis(
         "5 invoke write 3\n 5 fail write 3\n 1 invoke read\n 1 ok read 3",
         "C1 read 3 although C5's write of 3 was reported as failed.",
         Some(Cause::Failed),
@@ -77,14 +77,14 @@ fn a_value_whose_write_was_reported_as_failed_is_traced_to_it() {
 }
 
 #[test]
-fn what_was_appended_and_is_not_read_is_named() {
-    check(
+fn a_missing_append_is_named() {
+    assert_diagnosis(
         "0 invoke append \"a\"\n 0 ok append\n 0 invoke append \"b\"\n 0 ok append\n 1 invoke read\n 1 ok read \"a\"",
         "C1 read \"a\", which lacks \"b\", after C0's append of \"b\" had returned.",
         Some(Cause::StaleOrLost),
         "C1 could only have read \"ab\". Either that answer is stale, or C0's append of \"b\" was lost: nothing else is wrong.",
     );
-    check(
+    assert_diagnosis(
         "0 invoke append \"a\"\n 1 invoke append \"b\"\n 0 ok append\n 1 ok append\n 2 invoke read\n 2 ok read \"ab\"\n \
          3 invoke read\n 3 ok read \"ba\"",
         "C3 read \"ba\" after C2 read \"ab\", and an append changes nothing that was there.",
@@ -93,13 +93,13 @@ fn what_was_appended_and_is_not_read_is_named() {
     );
 }
 
-/// Who read what.
+/// Reads as (client, value).
 type Reads = &'static [(u8, u8)];
 
 #[test]
-fn a_stale_read_a_lost_write_and_one_that_came_back_are_told_apart_by_what_others_read() {
-    let old = "0 invoke write 3\n 0 ok write\n 1 invoke write 4\n 1 ok write\n";
-    let read = |by: u8, value: u8| format!("{by} invoke read\n {by} ok read {value}\n");
+fn other_reads_distinguish_stale_reads_lost_writes_and_repeated_writes() {
+    let writes = "0 invoke write 3\n 0 ok write\n 1 invoke write 4\n 1 ok write\n";
+    let read = |client: u8, value: u8| format!("{client} invoke read\n {client} ok read {value}\n");
     let cases: [(Reads, Cause, &str); 4] = [
         (
             &[(2, 3)],
@@ -118,85 +118,95 @@ fn a_stale_read_a_lost_write_and_one_that_came_back_are_told_apart_by_what_other
             "It would be linearizable if C0's write of 3 had taken effect twice, as when a request is sent again.",
         ),
     ];
-    for (reads, cause, told) in cases {
-        let reads: String = reads.iter().map(|&(by, value)| read(by, value)).collect();
-        let told = format!("C2 could only have read 4. {told}");
-        check(&format!("{old}{reads}"), "C2 read 3 after C1's write of 4 had returned.", Some(cause), &told);
+    for (reads, cause, explanation) in cases {
+        let reads: String = reads.iter().map(|&(client, value)| read(client, value)).collect();
+        let explanation = format!("C2 could only have read 4. {explanation}");
+        assert_diagnosis(
+            &format!("{writes}{reads}"),
+            "C2 read 3 after C1's write of 4 had returned.",
+            Some(cause),
+            &explanation,
+        );
     }
 }
 
 #[test]
-fn what_took_effect_twice_is_found_out() {
-    check(
+fn an_operation_that_took_effect_twice_is_diagnosed() {
+    assert_diagnosis(
         "0 invoke append \"a\"\n 0 ok append\n 1 invoke read\n 1 ok read \"aa\"",
         "C1 read \"aa\" and C0 appended \"a\", and no order of the two explains both.",
         Some(Cause::Twice),
         "C1 could only have read \"a\". It would be linearizable if C0's append of \"a\" had taken effect twice, as when a request is sent again.",
     );
-    check(
+    assert_diagnosis(
         "0 invoke enqueue 7\n 0 ok enqueue\n 1 invoke dequeue\n 1 ok dequeue 7\n 2 invoke dequeue\n 2 ok dequeue 7",
         "C2 took 7 out of the queue, which C1 had taken out already.",
         Some(Cause::Twice),
         "C2 could only have found the queue empty. It would be linearizable if C0's enqueue of 7 had taken effect twice, as when a request is sent again.",
     );
-    // The compare-and-set is sent again, and finds what it compares with once more.
-    let again = "0 invoke write 1\n 0 ok write\n 1 invoke cas 1,2\n 1 ok cas true\n 0 invoke write 1\n 0 ok write\n \
+    // The compare-and-set is retried, and its condition holds a second time.
+    let retried = "0 invoke write 1\n 0 ok write\n 1 invoke cas 1,2\n 1 ok cas true\n 0 invoke write 1\n 0 ok write\n \
                  2 invoke read\n 2 ok read 1\n 2 invoke read\n 2 ok read 2\n 2 invoke read\n 2 ok read 2";
-    let (_, diagnosis) = failure(&history(again));
+    let (_, diagnosis) = explain_failure(&history(retried));
     assert_eq!((diagnosis.cause, diagnosis.ops), (Some(Cause::Twice), vec![1]));
 }
 
 #[test]
-fn the_causes_of_queues_and_locks_are_told() {
-    check(
+fn queue_and_lock_failures_are_diagnosed() {
+    assert_diagnosis(
         "0 invoke enqueue 7\n 0 ok enqueue\n 0 invoke enqueue 8\n 0 ok enqueue\n 1 invoke dequeue\n 1 ok dequeue 8\n \
          1 invoke dequeue\n 1 ok dequeue",
         "C1 took 8 out of the queue, but C0's enqueue of 7 had returned before C0's enqueue of 8 began.",
         Some(Cause::Lost),
         "C1 could only have taken out 7. It would be linearizable if C0's enqueue of 7, which was acknowledged, had been lost.",
     );
-    check(
+    assert_diagnosis(
         "0 invoke acquire\n 0 ok acquire\n 1 invoke acquire\n 1 ok acquire",
         "C1 acquired the lock while C0 held it.",
         Some(Cause::Shared),
         "Two held the lock at once, as when a lock expires while its holder still works.",
     );
-    for (brief, op) in [
+    for (source, op) in [
         ("0 invoke enqueue 7\n 0 fail enqueue\n 1 invoke dequeue\n 1 ok dequeue 7", 0),
         ("0 invoke acquire\n 0 ok acquire\n 0 invoke release\n 0 fail release\n 1 invoke acquire\n 1 ok acquire", 1),
     ] {
-        let (_, diagnosis) = failure(&history(brief));
+        let (_, diagnosis) = explain_failure(&history(source));
         assert_eq!((diagnosis.cause, diagnosis.ops), (Some(Cause::Failed), vec![op]));
     }
 }
 
 #[test]
-fn a_value_from_nowhere_and_an_answer_that_came_too_early_are_told() {
-    for (brief, cause) in [
+fn unwritten_values_and_reads_from_the_future_are_diagnosed() {
+    for (source, cause) in [
         ("1 invoke read\n 1 ok read 7", Cause::Unwritten),
         ("1 invoke read\n 1 ok read 1\n 0 invoke write 1\n 0 ok write 1", Cause::Early),
         ("0 invoke write 1\n 0 ok write 1\n 1 invoke cas 1,2\n 1 ok cas false", Cause::StaleOrLost),
     ] {
-        assert_eq!(failure(&history(brief)).1.cause, Some(cause), "{brief}");
+        assert_eq!(explain_failure(&history(source)).1.cause, Some(cause), "{source}");
     }
 }
 
 #[test]
-fn what_ends_after_the_failure_is_not_taken_for_it() {
-    let brief = "0 invoke write 2\n 0 ok write\n 3 invoke cas 1,4\n 1 invoke read\n 1 ok read 4\n 3 ok cas false";
-    let (witness, diagnosis) = failure(&history(brief));
+fn an_operation_that_completes_after_the_failure_is_not_blamed() {
+    let source = "0 invoke write 2\n 0 ok write\n 3 invoke cas 1,4\n 1 invoke read\n 1 ok read 4\n 3 ok cas false";
+    let (witness, diagnosis) = explain_failure(&history(source));
     assert_eq!((witness.last, diagnosis.possible), (Some(2), vec![Datum::Int(2)]), "{}", witness.sentence);
 }
 
 #[test]
-fn every_failure_is_found_one_after_the_other() {
-    let old = "0 invoke write 3\n 0 ok write\n 1 invoke write 4\n 1 ok write\n";
+fn all_failures_are_listed_in_order() {
+    let writes = "0 invoke write 3\n 0 ok write\n 1 invoke write 4\n 1 ok write\n";
     let reads = "2 invoke read\n 2 ok read 3\n 2 invoke read\n 2 ok read 4\n 2 invoke read\n 2 ok read 3\n";
-    let history = history(&format!("{old}{reads}"));
-    let report = judged(&history);
-    let (found, complete) = failures(&history, report.kind, Options::default(), 10);
-    let stuck: Vec<u32> = found.iter().map(|witness| *witness.core.last().expect("it has a window")).collect();
-    assert_eq!((stuck, complete), (vec![2, 4], true));
-    assert_eq!(report.verdicts[0].1, Verdict::Fails(Box::new(found[0].clone())), "the first is the verdict's");
+    let history = history(&format!("{writes}{reads}"));
+    let report = check_linearizability(&history);
+    let (witnesses, is_complete) = failures(&history, report.kind, Options::default(), 10);
+    let last_ops: Vec<u32> =
+        witnesses.iter().map(|witness| *witness.core.last().expect("a witness has operations")).collect();
+    assert_eq!((last_ops, is_complete), (vec![2, 4], true));
+    assert_eq!(
+        report.verdicts[0].1,
+        Verdict::Fails(Box::new(witnesses[0].clone())),
+        "the verdict reports the first failure"
+    );
     assert!(!failures(&history, report.kind, Options::default(), 1).1);
 }

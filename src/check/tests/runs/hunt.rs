@@ -1,6 +1,6 @@
-//! Hunting: what it finds, that it finds the same every time, and how small it makes it.
+//! The hunt itself, tested on Raft: finding bugs, determinism, schedules, recovery and shrinking.
 
-use check::hunt::{Found, Judge, Kind, Mix, Options, Outcome, Shape, hunt, judge, schedule, shrink, stage};
+use check::hunt::{Found, Judge, Kind, Mix, Options, Outcome, Shape, checker, generate_schedule, hunt, shrink, stage};
 use model::op::{Admin, OpKind, ReadMode};
 use model::scenario::{MembershipAlgorithm, Scheduled};
 use model::testing::{self, action_at, writer};
@@ -8,128 +8,125 @@ use protocol_raft::{BrokenRaftRules, RaftConfig};
 use registry::{ProtocolConfig, Scenario};
 use sim::{Action, By, Network, ProcessId, Span, Target, Time};
 
-use crate::common::found;
+use crate::common::find_failure;
 
 fn secs(secs: u64) -> Time {
     Time(secs * 1_000_000)
 }
 
-fn server(letter: char) -> Target {
-    Target::Process(ProcessId(letter as u8 - b'A'))
+fn server(name: char) -> Target {
+    Target::Process(ProcessId(name as u8 - b'A'))
 }
 
-/// Servers with these letters, and two clients that write.
+/// One server for each character of `servers`, and two writing clients.
 fn cluster(servers: &str, config: RaftConfig) -> Scenario {
     let clients = vec![writer("c1", 100, 2_000), writer("c2", 70, 2_000)];
     Scenario { seed: 0, ..testing::scenario(ProtocolConfig::Raft(config), servers.chars(), clients, secs(60)) }
 }
 
-/// A rule that can be broken, and what a hunt finds when it is.
+/// A broken rule, and a hunt that catches it.
 struct Case {
     rule: &'static str,
-    /// Breaks it.
-    breaks: fn(&mut BrokenRaftRules),
-    /// In which cluster.
+    break_rule: fn(&mut BrokenRaftRules),
     servers: &'static str,
     config: fn() -> RaftConfig,
-    /// What else is special about the cluster: its network, and what its clients do.
-    around: fn(Scenario) -> Scenario,
-    /// With which faults, and how many. None named: all that the protocol claims to survive.
+    /// Adjusts the network or the clients.
+    customize: fn(Scenario) -> Scenario,
+    /// Empty for the default mix.
     kinds: &'static [Kind],
     faults: u32,
-    /// The promise that is broken.
+    /// The promise that the hunt must break.
     promise: &'static str,
-    /// Within so many seeds, each of 20 simulated seconds.
+    /// The number of seeds to try, with 20 simulated seconds each.
     seeds: u64,
-    /// If set, the cluster also has to recover within this span.
-    live: Option<Span>,
+    recovery_time: Option<Span>,
 }
 
-/// All rules that can be broken. The next one takes one more entry.
+/// One case for each breakable rule.
 const CASES: [Case; 9] = [
     // Figure 8 takes three leaders, each stopped at the right moment.
     Case {
         rule: "count_old_terms",
-        breaks: |rules| rules.commit_old_terms_by_count = true,
+        break_rule: |rules| rules.commit_old_terms_by_count = true,
         servers: "ABCDE",
         config: RaftConfig::default,
-        around: |scenario| scenario,
+        customize: |scenario| scenario,
         kinds: &[Kind::Crash, Kind::Isolate, Kind::Cut, Kind::Partition, Kind::Expire, Kind::Pause],
         faults: 250,
         promise: "Leader completeness",
         seeds: 500,
-        live: None,
+        recovery_time: None,
     },
     Case {
         rule: "forget_vote",
-        breaks: |rules| rules.skip_persisting_vote = true,
+        break_rule: |rules| rules.skip_persisting_vote = true,
         servers: "ABC",
         config: RaftConfig::default,
-        around: |scenario| scenario,
+        customize: |scenario| scenario,
         kinds: &[Kind::Crash, Kind::Expire, Kind::Delay, Kind::Shape, Kind::Cut],
         faults: 250,
         promise: "Election safety",
         seeds: 500,
-        live: None,
+        recovery_time: None,
     },
     Case {
         rule: "skip_up_to_date_check",
-        breaks: |rules| rules.skip_up_to_date_check = true,
+        break_rule: |rules| rules.skip_up_to_date_check = true,
         servers: "ABCDE",
         config: RaftConfig::default,
-        around: |scenario| scenario,
+        customize: |scenario| scenario,
         kinds: &[],
         faults: 60,
         promise: "Leader completeness",
         seeds: 20,
-        live: None,
+        recovery_time: None,
     },
     Case {
         rule: "quorum_of_half",
-        breaks: |rules| rules.half_counts_as_quorum = true,
+        break_rule: |rules| rules.half_counts_as_quorum = true,
         servers: "ABCD",
         config: RaftConfig::default,
-        around: |scenario| scenario,
+        customize: |scenario| scenario,
         kinds: &[],
         faults: 60,
         promise: "Election safety",
         seeds: 20,
-        live: None,
+        recovery_time: None,
     },
     // A crash within the few milliseconds between an answer and the fsync.
     Case {
         rule: "ack_before_fsync",
-        breaks: |rules| rules.ack_before_fsync = true,
+        break_rule: |rules| rules.ack_before_fsync = true,
         servers: "ABC",
         config: RaftConfig::default,
-        around: |scenario| scenario,
+        customize: |scenario| scenario,
         kinds: &[Kind::Crash, Kind::Torn, Kind::Expire],
         faults: 150,
         promise: "Leader completeness",
         seeds: 100,
-        live: None,
+        recovery_time: None,
     },
-    // The bug of 2015 takes two leaders in turn, each asked for a change at once, and the first one back.
+    // The membership bug of 2015: two successive leaders each start a change at once, and then the first returns.
     Case {
         rule: "change_at_once",
-        breaks: |rules| rules.reconfig_before_term_commit = true,
+        break_rule: |rules| rules.reconfig_before_term_commit = true,
         servers: "ABCD",
         config: || RaftConfig {
             membership_change_method: MembershipAlgorithm::OneByOne,
             no_op_on_election: false,
             ..RaftConfig::default()
         },
-        around: |scenario| scenario,
+        customize: |scenario| scenario,
         kinds: &[Kind::Members, Kind::Isolate, Kind::Partition, Kind::Expire],
         faults: 800,
         promise: "Leader completeness",
         seeds: 2_000,
-        live: None,
+        recovery_time: None,
     },
     // A leader that answers just after another one was elected.
     Case {
         rule: "lease_without_bound",
-        breaks: |rules| rules.lease_ignores_clock_drift = true,
+        break_rule: |rules| rules.lease_ignores_clock_drift = true,
         servers: "ABC",
         config: || RaftConfig {
             pre_vote: true,
@@ -138,7 +135,7 @@ const CASES: [Case; 9] = [
             max_clock_drift_ppm: 50_000,
             ..RaftConfig::default()
         },
-        around: |mut scenario| {
+        customize: |mut scenario| {
             scenario.clients[0].op_kinds = vec![OpKind::Get];
             scenario.clients[0].op_interval = Some(Span::from_millis(10));
             scenario.clients[1].op_interval = Some(Span::from_millis(30));
@@ -148,52 +145,52 @@ const CASES: [Case; 9] = [
         faults: 150,
         promise: "Fresh reads",
         seeds: 500,
-        live: None,
+        recovery_time: None,
     },
     Case {
         rule: "apply_retries",
-        breaks: |rules| rules.apply_duplicate_ops = true,
+        break_rule: |rules| rules.apply_duplicate_ops = true,
         servers: "ABC",
         config: RaftConfig::default,
-        around: |scenario| scenario,
+        customize: |scenario| scenario,
         kinds: &[],
         faults: 60,
         promise: "Exactly once",
         seeds: 20,
-        live: None,
+        recovery_time: None,
     },
-    // If nothing takes one server's timer out of step with the others', they split the votes for ever.
+    // Unless a fault desynchronises the timers, the servers split the vote forever.
     Case {
         rule: "same_timeouts",
-        breaks: |rules| rules.same_election_timeouts = true,
+        break_rule: |rules| rules.same_election_timeouts = true,
         servers: "ABC",
         config: RaftConfig::default,
-        around: |scenario| Scenario {
+        customize: |scenario| Scenario {
             network: Network::uniform(Span::from_millis(5), Span::from_millis(5)),
             ..scenario
         },
         kinds: &[Kind::Drop, Kind::Duplicate, Kind::Step, Kind::Request],
         faults: 40,
-        promise: judge::LEADS_AGAIN,
+        promise: checker::LEADS_AGAIN,
         seeds: 20,
-        live: Some(Span::from_secs(4)),
+        recovery_time: Some(Span::from_secs(4)),
     },
 ];
 
 impl Case {
-    fn scenario(&self, broken: bool) -> Scenario {
+    fn scenario(&self, is_rule_broken: bool) -> Scenario {
         let mut config = (self.config)();
-        if broken {
-            (self.breaks)(&mut config.broken_rules);
+        if is_rule_broken {
+            (self.break_rule)(&mut config.broken_rules);
         }
-        (self.around)(cluster(self.servers, config))
+        (self.customize)(cluster(self.servers, config))
     }
 
     fn options(&self) -> Options {
         let mix = if self.kinds.is_empty() { Mix::default() } else { Mix::of(self.kinds.iter().copied()) };
-        let judge = Judge { promise: Some(self.promise.to_owned()), live: self.live, ..Judge::default() };
+        let checker = Judge { promise: Some(self.promise.to_owned()), live: self.recovery_time, ..Judge::default() };
         Options {
-            judge,
+            judge: checker,
             seeds: 0..self.seeds,
             faults: self.faults,
             mix,
@@ -205,186 +202,199 @@ impl Case {
 }
 
 #[test]
-fn each_broken_rule_breaks_its_promise_within_so_many_seeds() {
+fn each_broken_rule_is_caught_within_its_seed_budget() {
     for case in CASES {
-        let found = found(&case.scenario(true), &case.options());
-        let Some(found) = found else { panic!("{}: nothing in {} seeds", case.rule, case.seeds) };
-        println!("{}: seed {}, {} actions", case.rule, found.seed, found.shrunk.script.len());
-        assert_eq!(found.shrunk_broken.promise, case.promise, "{}", case.rule);
-        assert!(found.shrunk.script.len() <= 20, "{}: it is shrunk: {:#?}", case.rule, found.shrunk.script);
-        let judge = Judge { live: case.live, ..Judge::default() };
-        let again = judge.judge(&found.shrunk).expect("what is found can be run").broken;
-        assert!(again.is_some(), "{}: it replays", case.rule);
+        let failure = find_failure(&case.scenario(true), &case.options());
+        let Some(failure) = failure else { panic!("{}: no failure in {} seeds", case.rule, case.seeds) };
+        println!("{}: seed {}, {} actions", case.rule, failure.seed, failure.shrunk.script.len());
+        assert_eq!(failure.shrunk_broken.promise, case.promise, "{}", case.rule);
+        assert!(
+            failure.shrunk.script.len() <= 20,
+            "{}: too many actions after shrinking: {:#?}",
+            case.rule,
+            failure.shrunk.script
+        );
+        let checker = Judge { live: case.recovery_time, ..Judge::default() };
+        let replayed = checker.judge(&failure.shrunk).expect("the shrunk scenario is valid").broken;
+        assert!(replayed.is_some(), "{}: the shrunk scenario should still fail", case.rule);
     }
 }
 
 #[test]
-fn with_the_rules_kept_the_same_seeds_break_nothing() {
+fn the_correct_protocol_survives_the_same_hunts() {
     for case in CASES {
         let seeds = testing::seeds(case.options().seeds.end);
-        let options = Options { seeds, judge: Judge { live: case.live, ..Judge::default() }, ..case.options() };
-        let found = found(&case.scenario(false), &options);
-        assert_eq!(found.map(|found| (found.seed, found.shrunk_broken)), None, "where {} is broken", case.rule);
+        let options =
+            Options { seeds, judge: Judge { live: case.recovery_time, ..Judge::default() }, ..case.options() };
+        let failure = find_failure(&case.scenario(false), &options);
+        assert_eq!(
+            failure.map(|failure| (failure.seed, failure.shrunk_broken)),
+            None,
+            "with the hunt for {}",
+            case.rule
+        );
     }
 }
 
 #[test]
-fn with_all_that_the_protocol_claims_to_survive_nothing_breaks_and_the_cluster_recovers() {
+fn the_cluster_survives_and_recovers_from_the_default_faults() {
     let config = RaftConfig { pre_vote: true, check_quorum: true, ..RaftConfig::default() };
-    let judge = Judge { live: Some(Span::from_secs(5)), ..Judge::default() };
-    let options = Options { seeds: testing::seeds(100), judge, jobs: 2, ..Options::default() };
-    let found = found(&cluster("ABCDE", config), &options);
-    assert_eq!(found.map(|found| (found.seed, found.shrunk_broken)), None);
+    let checker = Judge { live: Some(Span::from_secs(5)), ..Judge::default() };
+    let options = Options { seeds: testing::seeds(100), judge: checker, jobs: 2, ..Options::default() };
+    let failure = find_failure(&cluster("ABCDE", config), &options);
+    assert_eq!(failure.map(|failure| (failure.seed, failure.shrunk_broken)), None);
 }
 
 #[test]
 fn the_result_does_not_depend_on_the_number_of_jobs() {
     let case = &CASES[1];
-    let with = |jobs| {
-        let found = found(&case.scenario(true), &Options { jobs, ..case.options() }).expect("the rule is broken");
-        Found { tally: Default::default(), ..found }
+    let hunt_with_jobs = |jobs| {
+        let failure =
+            find_failure(&case.scenario(true), &Options { jobs, ..case.options() }).expect("the rule is broken");
+        Found { tally: Default::default(), ..failure }
     };
-    let one = with(1);
-    assert_eq!(with(2), one);
-    assert_eq!(with(7), one);
+    let single_threaded = hunt_with_jobs(1);
+    assert_eq!(hunt_with_jobs(2), single_threaded);
+    assert_eq!(hunt_with_jobs(7), single_threaded);
 }
 
 #[test]
-fn a_hunt_says_how_much_was_tried() {
+fn a_hunt_reports_its_progress_and_totals() {
     let options = Options { seeds: 5..25, until: secs(2), jobs: 3, ..Options::default() };
-    let mut told = 0;
-    let outcome = hunt(&cluster("ABC", RaftConfig::default()), &options, |_| told += 1).expect("it can be run");
-    let Outcome::Clean(tally) = outcome else { panic!("{outcome:?}") };
-    assert_eq!((tally.seeds, tally.simulated_us, told), (20, 40_000_000, 20));
-    assert!(tally.events > 20 * 100, "{tally:?}");
+    let mut report_count = 0;
+    let outcome =
+        hunt(&cluster("ABC", RaftConfig::default()), &options, |_| report_count += 1).expect("the scenario is valid");
+    let Outcome::Clean(stats) = outcome else { panic!("{outcome:?}") };
+    assert_eq!((stats.seeds, stats.simulated_us, report_count), (20, 40_000_000, 20));
+    assert!(stats.events > 20 * 100, "{stats:?}");
 }
 
 #[test]
-fn a_scenario_that_cannot_be_run_is_refused() {
+fn an_invalid_scenario_is_rejected() {
     let scenario = Scenario { nodes: Vec::new(), ..cluster("ABC", RaftConfig::default()) };
-    let invalid = hunt(&scenario, &Options::default(), |_| {}).expect_err("there are no nodes");
-    assert_eq!(invalid.path, "nodes");
+    let error = hunt(&scenario, &Options::default(), |_| {}).expect_err("there are no nodes");
+    assert_eq!(error.path, "nodes");
 }
 
 #[test]
-fn every_schedule_is_valid_in_order_and_ends_with_everything_mended() {
+fn every_schedule_is_valid_and_heals_all_faults_by_the_quiet_period() {
     let kinds = Mix::of(Kind::all());
     for servers in ["A", "AB", "ABCDE"] {
         for seed in 0..200 {
             let options = Options { mix: kinds.clone(), faults: 100, ..Options::default() };
             let config = RaftConfig { check_quorum: true, ..RaftConfig::default() };
-            let staged = stage(&cluster(servers, config), seed, &options);
-            staged.validate().unwrap_or_else(|invalid| panic!("{servers}, seed {seed}: {invalid}"));
-            let shape = Shape::of(&staged, 0, &kinds);
-            assert!(staged.script.iter().all(|scheduled| scheduled.at <= shape.quiet_from), "{servers}, seed {seed}");
-            let mended = judge::mended_at(&staged).expect("everything is mended");
-            assert!(mended <= shape.quiet_from, "{servers}, seed {seed}: {mended}");
+            let faulty = stage(&cluster(servers, config), seed, &options);
+            faulty.validate().unwrap_or_else(|error| panic!("{servers}, seed {seed}: {error}"));
+            let params = Shape::of(&faulty, 0, &kinds);
+            assert!(faulty.script.iter().all(|scheduled| scheduled.at <= params.quiet_from), "{servers}, seed {seed}");
+            let healed_time = checker::mended_at(&faulty).expect("every fault is healed");
+            assert!(healed_time <= params.quiet_from, "{servers}, seed {seed}: {healed_time}");
         }
     }
 }
 
 #[test]
 fn schedules_differ_by_seed_and_by_nothing_else() {
-    let shape = Shape::of(&cluster("ABCDE", RaftConfig::default()), 40, &Mix::default());
-    assert_eq!(schedule(7, &shape), schedule(7, &shape));
-    assert_ne!(schedule(7, &shape), schedule(8, &shape));
+    let params = Shape::of(&cluster("ABCDE", RaftConfig::default()), 40, &Mix::default());
+    assert_eq!(generate_schedule(7, &params), generate_schedule(7, &params));
+    assert_ne!(generate_schedule(7, &params), generate_schedule(8, &params));
 }
 
 #[test]
-fn a_schedule_never_has_more_actions_than_there_is_room_for() {
-    let shape = Shape { room: 60, ..Shape::of(&cluster("ABCDE", RaftConfig::default()), 1_000, &Mix::default()) };
+fn a_schedule_respects_the_action_limit() {
+    let params =
+        Shape { actions_max: 60, ..Shape::of(&cluster("ABCDE", RaftConfig::default()), 1_000, &Mix::default()) };
     for seed in 0..50 {
-        assert!(schedule(seed, &shape).len() <= 60, "seed {seed}");
+        assert!(generate_schedule(seed, &params).len() <= 60, "seed {seed}");
     }
 }
 
 #[test]
-fn what_stays_broken_is_not_mended() {
-    let mended = |script| judge::mended_at(&Scenario { script, ..cluster("ABC", RaftConfig::default()) });
+fn a_script_is_healed_only_once_every_fault_is_undone() {
+    let healed_time = |script| checker::mended_at(&Scenario { script, ..cluster("ABC", RaftConfig::default()) });
     let leader = Target::Role { role: "leader".to_owned(), nth: 0 };
-    assert_eq!(mended(vec![action_at(5, Action::Crash(server('A')))]), None);
+    assert_eq!(healed_time(vec![action_at(5, Action::Crash(server('A')))]), None);
     assert_eq!(
-        mended(vec![action_at(5, Action::Crash(server('A'))), action_at(7, Action::Restart(server('B')))]),
+        healed_time(vec![action_at(5, Action::Crash(server('A'))), action_at(7, Action::Restart(server('B')))]),
         None
     );
     assert_eq!(
-        mended(vec![action_at(5, Action::Crash(server('A'))), action_at(7, Action::Restart(server('A')))]),
+        healed_time(vec![action_at(5, Action::Crash(server('A'))), action_at(7, Action::Restart(server('A')))]),
         Some(Time(7_000))
     );
     assert_eq!(
-        mended(vec![action_at(5, Action::Crash(leader.clone())), action_at(7, Action::Restart(server('A')))]),
+        healed_time(vec![action_at(5, Action::Crash(leader.clone())), action_at(7, Action::Restart(server('A')))]),
         None
     );
-    let restarts = ['A', 'B', 'C'].map(|letter| action_at(8, Action::Restart(server(letter))));
-    assert_eq!(mended([vec![action_at(5, Action::Crash(leader))], restarts.to_vec()].concat()), Some(Time(8_000)));
+    let restarts = ['A', 'B', 'C'].map(|name| action_at(8, Action::Restart(server(name))));
+    assert_eq!(healed_time([vec![action_at(5, Action::Crash(leader))], restarts.to_vec()].concat()), Some(Time(8_000)));
     let cut = action_at(5, Action::Cut { from: server('A'), to: server('B'), both: true });
-    assert_eq!(mended(vec![cut.clone()]), None);
-    assert_eq!(mended(vec![cut, action_at(9, Action::HealAll)]), Some(Time(9_000)));
+    assert_eq!(healed_time(vec![cut.clone()]), None);
+    assert_eq!(healed_time(vec![cut, action_at(9, Action::HealAll)]), Some(Time(9_000)));
 }
 
-/// Without PreVote and CheckQuorum it campaigns for ever, and deposes one leader after another (§6).
+/// Without PreVote and CheckQuorum, a removed server campaigns forever and deposes every leader (Raft paper §6).
 #[test]
-fn where_servers_that_are_left_out_may_disturb_the_others_a_change_is_never_mended() {
-    let ask = |admin| action_at(5, Action::Request { to: server('A'), op: model::Op::Admin(admin) });
-    let mended = |config, admin| {
-        let script = vec![ask(admin), action_at(9, Action::HealAll)];
-        judge::mended_at(&Scenario { script, ..cluster("ABC", config) })
+fn a_membership_change_never_counts_as_healed_if_removed_servers_can_disrupt() {
+    let request = |admin| action_at(5, Action::Request { to: server('A'), op: model::Op::Admin(admin) });
+    let healed_time = |config, admin| {
+        let script = vec![request(admin), action_at(9, Action::HealAll)];
+        checker::mended_at(&Scenario { script, ..cluster("ABC", config) })
     };
     let plain = RaftConfig::default;
-    let loyal = || RaftConfig { check_quorum: true, ..plain() };
-    let upgraded = |not_upgraded| RaftConfig { servers_without_pre_vote: not_upgraded, ..loyal() };
+    let with_check_quorum = || RaftConfig { check_quorum: true, ..plain() };
+    let upgraded = |not_upgraded| RaftConfig { servers_without_pre_vote: not_upgraded, ..with_check_quorum() };
     let remove = || Admin::Remove(ProcessId(2));
-    assert_eq!(mended(plain(), remove()), None);
-    assert_eq!(mended(plain(), Admin::Reconfigure(vec![ProcessId(0)])), None);
-    assert_eq!(mended(plain(), Admin::TransferLeader(ProcessId(2))), Some(Time(9_000)));
-    assert_eq!(mended(loyal(), remove()), Some(Time(9_000)));
-    assert_eq!(mended(upgraded(vec![ProcessId(1)]), remove()), None);
-    let named_by_its_part = || Admin::TargetedByRole(model::op::AdminKind::Remove, vec![leader()]);
-    assert_eq!(mended(plain(), named_by_its_part()), None);
-    assert_eq!(mended(loyal(), named_by_its_part()), Some(Time(9_000)));
+    assert_eq!(healed_time(plain(), remove()), None);
+    assert_eq!(healed_time(plain(), Admin::Reconfigure(vec![ProcessId(0)])), None);
+    assert_eq!(healed_time(plain(), Admin::TransferLeader(ProcessId(2))), Some(Time(9_000)));
+    assert_eq!(healed_time(with_check_quorum(), remove()), Some(Time(9_000)));
+    assert_eq!(healed_time(upgraded(vec![ProcessId(1)]), remove()), None);
+    let remove_by_role = || Admin::TargetedByRole(model::op::AdminKind::Remove, vec![leader()]);
+    assert_eq!(healed_time(plain(), remove_by_role()), None);
+    assert_eq!(healed_time(with_check_quorum(), remove_by_role()), Some(Time(9_000)));
 }
 
 #[test]
-fn a_learner_may_bring_a_later_term_so_the_cluster_has_time_to_elect_anew() {
+fn adding_a_learner_restarts_the_recovery_time() {
     let learner = Action::Request { to: server('A'), op: model::Op::Admin(Admin::AddLearner(ProcessId(2))) };
     let script = vec![action_at(5, Action::HealAll), action_at(9, learner)];
     let scenario = Scenario { script, ..cluster("ABC", RaftConfig { check_quorum: true, ..RaftConfig::default() }) };
-    assert_eq!(judge::mended_at(&scenario), Some(Time(9_000)));
+    assert_eq!(checker::mended_at(&scenario), Some(Time(9_000)));
 }
 
-/// Whoever leads when a cluster is to have other members may not be one of them, and steps down.
+/// A leader that isn't part of the new configuration steps down.
 #[test]
 fn a_cluster_that_changes_its_members_has_time_to_elect_one_of_them() {
     let admin = |ms, admin| action_at(ms, Action::Request { to: leader(), op: model::Op::Admin(admin) });
-    let judge = Judge { live: Some(Span::from_secs(5)), ..Judge::default() };
+    let checker = Judge { live: Some(Span::from_secs(5)), ..Judge::default() };
     let config = RaftConfig { pre_vote: true, check_quorum: true, ..RaftConfig::default() };
-    // The judge looks for a leader at 7.5 s if nothing has happened since 5 s.
+    // If the change didn't restart the recovery time, the checker would require a leader at 7.5 s.
     for ms in (7_300..7_500).step_by(20) {
         let without_a = Admin::Reconfigure(vec![ProcessId(1), ProcessId(2)]);
         let expire = Action::Expire { who: server('A'), timer: "election".to_owned() };
         let script = vec![action_at(10, expire), action_at(5_000, Action::HealAll), admin(ms, without_a)];
         let scenario = Scenario { script, ..cluster("ABC", config.clone()) };
-        assert_eq!(judge.judge(&scenario).expect("it can be run").broken, None, "{ms}");
+        assert_eq!(checker.judge(&scenario).expect("the scenario is valid").broken, None, "{ms}");
     }
 }
 
-/// Who is a member no more can't say who leads, and its clients wait for a quarter of their patience before they ask
-/// the next.
+/// A removed server can't redirect clients, so they wait a quarter of their timeout before trying the next.
 #[test]
 fn a_client_has_time_to_find_the_only_member_that_is_left() {
-    let judge = Judge { live: Some(Span::from_secs(5)), ..Judge::default() };
+    let checker = Judge { live: Some(Span::from_secs(5)), ..Judge::default() };
     let config = RaftConfig { pre_vote: true, check_quorum: true, ..RaftConfig::default() };
     let only_g = model::Op::Admin(Admin::Reconfigure(vec![ProcessId(6)]));
     let script = vec![action_at(5_000, Action::Request { to: leader(), op: only_g })];
     let mut scenario = Scenario { script, ..cluster("ABCDEFG", config) };
     scenario.clients.iter_mut().for_each(|client| client.timeout = Span::from_secs(8));
-    assert_eq!(judge.judge(&scenario).expect("it can be run").broken, None);
+    assert_eq!(checker.judge(&scenario).expect("the scenario is valid").broken, None);
 }
 
-/// As often as not the leader is asked to take itself out, and is stopped before anybody else knows.
+/// Half of the time the leader removes itself, and it may fail before the other server learns of that.
 #[test]
 fn two_servers_whose_members_change_recover() {
-    let judge = Judge { live: Some(Span::from_secs(5)), ..Judge::default() };
+    let checker = Judge { live: Some(Span::from_secs(5)), ..Judge::default() };
     let mix = Mix::of([Kind::Members, Kind::Isolate, Kind::Crash, Kind::Cut, Kind::Expire]);
     let base = RaftConfig { pre_vote: true, check_quorum: true, ..RaftConfig::default() };
     for changes in [MembershipAlgorithm::OneByOne, MembershipAlgorithm::Joint] {
@@ -392,12 +402,12 @@ fn two_servers_whose_members_change_recover() {
         let options = Options {
             seeds: testing::seeds(200),
             mix: mix.clone(),
-            judge: judge.clone(),
+            judge: checker.clone(),
             jobs: 2,
             ..Options::default()
         };
-        let found = found(&cluster("AB", config), &options);
-        assert_eq!(found.map(|found| (found.seed, found.shrunk_broken)), None, "{changes:?}");
+        let failure = find_failure(&cluster("AB", config), &options);
+        assert_eq!(failure.map(|failure| (failure.seed, failure.shrunk_broken)), None, "{changes:?}");
     }
 }
 
@@ -407,18 +417,18 @@ fn leader() -> Target {
 
 #[test]
 fn a_cluster_that_does_not_recover_is_found() {
-    let judge = Judge { live: Some(Span::from_secs(4)), ..Judge::default() };
+    let checker = Judge { live: Some(Span::from_secs(4)), ..Judge::default() };
     let mut scenario = cluster("ABC", RaftConfig::default());
     scenario.script = vec![action_at(2_000, Action::Isolate(server('A'))), action_at(5_000, Action::HealAll)];
-    assert_eq!(judge.judge(&scenario).expect("it can be run").broken, None);
-    // The network itself loses everything: that is nothing that a script could mend.
+    assert_eq!(checker.judge(&scenario).expect("the scenario is valid").broken, None);
+    // Loss in the scenario's own network is permanent, although the script counts as healed.
     scenario.network.quality.loss = sim::Share(1_000_000);
-    let broken = judge.judge(&scenario).expect("it can be run").broken.expect("every message is lost");
-    assert_eq!(broken.promise, judge::LEADS_AGAIN);
+    let broken = checker.judge(&scenario).expect("the scenario is valid").broken.expect("every message is lost");
+    assert_eq!(broken.promise, checker::LEADS_AGAIN);
 }
 
 #[test]
-fn a_run_that_meets_a_limit_of_the_simulator_breaks_no_promise_and_is_told_as_what_it_is() {
+fn a_run_that_hits_a_limit_is_reported_as_stopped_and_not_as_broken() {
     let span = Span::from_millis;
     let election_timeout_range = (span(1_000), span(2_000));
     let config = RaftConfig { election_timeout_range, heartbeat_interval: span(1), ..RaftConfig::default() };
@@ -426,22 +436,22 @@ fn a_run_that_meets_a_limit_of_the_simulator_breaks_no_promise_and_is_told_as_wh
     let scenario = Scenario { network: slow, until: secs(20), ..cluster(&"x".repeat(100), config) };
     let nodes = (0..100).map(|id| format!("n{id}")).collect();
     let scenario = Scenario { nodes, ..scenario };
-    let recovers = Judge { live: Some(Span::from_secs(5)), ..Judge::default() };
-    let verdict = recovers.judge(&scenario).expect("it can be run");
-    let stop = verdict.stopped.expect("it floods");
+    let checker = Judge { live: Some(Span::from_secs(5)), ..Judge::default() };
+    let verdict = checker.judge(&scenario).expect("the scenario is valid");
+    let stop = verdict.stopped.expect("the heartbeats flood the network");
     assert_eq!(verdict.broken, None);
     assert_eq!(stop.why, sim::Limit::MessagesInFlight.to_string());
     assert!(verdict.simulated < secs(20) && stop.at == verdict.simulated, "{stop}");
     let options = Options { seeds: 3..5, faults: 0, until: secs(20), ..Options::default() };
-    let Outcome::Clean(tally) = hunt(&scenario, &options, |_| {}).expect("it can be run") else {
-        panic!("it is clean")
+    let Outcome::Clean(stats) = hunt(&scenario, &options, |_| {}).expect("the scenario is valid") else {
+        panic!("no promise should be broken")
     };
-    assert_eq!(tally.stopped.map(|stopped| (stopped.runs, stopped.seed)), Some((2, 3)));
+    assert_eq!(stats.stopped.map(|stopped| (stopped.runs, stopped.seed)), Some((2, 3)));
 }
 
-/// Many actions, of which the judge needs two: a crash of A, and anything that cuts B off from somebody.
+/// The failure needs only two of many actions: a crash of A, and a cut of any of B's links.
 #[test]
-fn shrinking_leaves_what_is_needed_at_round_times() {
+fn shrinking_keeps_only_the_needed_actions_at_round_times() {
     let mut noisy = stage(&cluster("ABCDE", RaftConfig::default()), 3, &Options { faults: 80, ..Options::default() });
     let crash = Scheduled { at: Time(12_345_678), by: By::Lesson, action: Action::Crash(server('A')) };
     let groups = vec![vec![server('A'), server('C')], vec![server('B'), server('D'), server('E')]];
@@ -455,31 +465,31 @@ fn shrinking_leaves_what_is_needed_at_round_times() {
         Action::Partition { groups } => groups.iter().flatten().any(|member| *member == server('B')),
         _ => false,
     };
-    let mut runs = 0;
-    let small = shrink(&noisy, 5_000, &mut |scenario| {
-        runs += 1;
+    let mut run_count = 0;
+    let shrunk = shrink(&noisy, 5_000, &mut |scenario| {
+        run_count += 1;
         let crashed = scenario.script.iter().find(|scheduled| crashes_a(&scheduled.action))?.at;
         let cut = scenario.script.iter().find(|scheduled| cuts_b(&scheduled.action))?.at;
         (scenario.nodes.len() >= 2 && crashed >= Time(12_300_000)).then_some(crashed.max(cut))
     });
-    assert_eq!(small.runs, runs);
-    let script = &small.scenario.script;
+    assert_eq!(shrunk.run_count, run_count);
+    let script = &shrunk.scenario.script;
     assert_eq!(script.len(), 2, "{script:#?}");
     assert!(script.iter().all(|scheduled| scheduled.at.0.is_multiple_of(100_000)), "{script:#?}");
     assert!(script.iter().any(|scheduled| scheduled.action == Action::Crash(server('A'))), "{script:#?}");
-    assert!(script.iter().any(|s| matches!(s.action, Action::Cut { both: false, .. })), "{script:#?}");
-    assert_eq!((small.scenario.nodes.len(), small.scenario.clients.len()), (2, 0));
-    assert_eq!(small.scenario.until, script[1].at);
+    assert!(script.iter().any(|scheduled| matches!(scheduled.action, Action::Cut { both: false, .. })), "{script:#?}");
+    assert_eq!((shrunk.scenario.nodes.len(), shrunk.scenario.clients.len()), (2, 0));
+    assert_eq!(shrunk.scenario.until, script[1].at);
 }
 
 #[test]
-fn shrinking_stops_after_so_many_runs_and_keeps_what_it_cannot_reproduce() {
+fn shrinking_respects_its_budget_and_leaves_a_passing_scenario_unchanged() {
     let noisy = stage(&cluster("ABCDE", RaftConfig::default()), 3, &Options::default());
-    let mut runs = 0;
-    let small = shrink(&noisy, 5, &mut |scenario| {
-        runs += 1;
+    let mut run_count = 0;
+    let shrunk = shrink(&noisy, 5, &mut |scenario| {
+        run_count += 1;
         Some(scenario.until)
     });
-    assert_eq!((small.runs, runs), (5, 5));
+    assert_eq!((shrunk.run_count, run_count), (5, 5));
     assert_eq!(shrink(&noisy, 10, &mut |_| None).scenario, noisy);
 }

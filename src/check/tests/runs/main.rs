@@ -1,5 +1,7 @@
-//! Predicates, measures and hunts over whole runs. They share one binary because each binary is optimised and linked anew.
+//! Predicates and hunts on complete runs. The tests share one binary to save compiling and linking time.
 
+mod all_faults;
+mod app;
 mod backup;
 mod clients;
 mod clocks;
@@ -8,13 +10,12 @@ mod common;
 mod consumers;
 mod coordination;
 mod explain;
+mod fake_run;
 mod gossip;
 mod hunt;
-mod hunt_app;
-mod hunt_load;
-mod judge;
-mod lost_disks;
+mod load;
 mod merge;
+mod predicates;
 mod programs;
 mod quorum;
 mod raft;

@@ -1,4 +1,4 @@
-//! Hunting among values that merge: each broken rule is found and shrunk, and with the rules kept nothing is.
+//! Hunts in replicas that merge their values. Every broken rule is caught, and the correct protocol survives.
 
 use check::hunt::{Found, Judge, Options};
 use model::Op;
@@ -10,29 +10,30 @@ use protocol_merge::{CapacityCheck, ListMerge, MergeConfig};
 use registry::{ProtocolConfig, Scenario};
 use sim::{Action, By, ProcessId, Span, Time};
 
-use crate::lost_disks::{figure, is_broken, runs};
+use crate::all_faults::{figure, is_broken, runs_with_all_faults};
 
 const END: Time = Time(20_000_000);
 
 /// Three replicas with a client at each, which change every kind of value.
-fn scenario(change: fn(&mut MergeConfig)) -> Scenario {
+fn scenario(configure: fn(&mut MergeConfig)) -> Scenario {
     let mut config = MergeConfig { initial_escrow_shares: vec![12, 4, 4], ..MergeConfig::default() };
-    change(&mut config);
-    let client = |nth: u64| ClientConfig {
+    configure(&mut config);
+    let client = |index: u64| ClientConfig {
         op_kinds: vec![OpKind::Append, OpKind::Take, OpKind::Append, OpKind::Delete, OpKind::Put, OpKind::Append],
-        ..writer(&format!("c{}", nth + 1), 110 + 20 * nth, 2_000)
+        ..writer(&format!("c{}", index + 1), 110 + 20 * index, 2_000)
     };
     let clients = (0..3).map(client).collect();
     Scenario { seed: 0, ..testing::scenario(ProtocolConfig::Merge(config), "ABC".chars(), clients, END) }
 }
 
-fn found(change: fn(&mut MergeConfig), promise: Option<&str>, seeds: u64) -> Option<Found> {
-    let judge = Judge { promise: promise.map(str::to_owned), live: Some(Span::from_secs(4)), ..Judge::default() };
-    let options = Options { judge, seeds: 0..seeds, until: END, jobs: 2, shrink_runs: 300, ..Options::default() };
-    crate::common::found(&scenario(change), &options)
+fn hunt_with(configure: fn(&mut MergeConfig), promise: Option<&str>, seeds: u64) -> Option<Found> {
+    let checker = Judge { promise: promise.map(str::to_owned), live: Some(Span::from_secs(4)), ..Judge::default() };
+    let options =
+        Options { judge: checker, seeds: 0..seeds, until: END, jobs: 2, shrink_runs: 300, ..Options::default() };
+    crate::common::find_failure(&scenario(configure), &options)
 }
 
-/// What is changed, and the promise that breaks.
+/// A change to the configuration, and the promise that it violates.
 type Case = (fn(&mut MergeConfig), &'static str);
 
 const CASES: [Case; 7] = [
@@ -47,40 +48,45 @@ const CASES: [Case; 7] = [
 
 #[test]
 fn each_broken_rule_is_found_and_shrunk() {
-    for (nth, (change, promise)) in CASES.into_iter().enumerate() {
-        let found = found(change, Some(promise), 200).unwrap_or_else(|| panic!("case {nth}: nothing breaks {promise}"));
-        assert_eq!(found.shrunk_broken.promise, promise, "case {nth}");
-        assert!(found.shrunk.script.len() <= 12, "case {nth} is shrunk: {:#?}", found.shrunk.script);
+    for (index, (configure, promise)) in CASES.into_iter().enumerate() {
+        let failure = hunt_with(configure, Some(promise), 200)
+            .unwrap_or_else(|| panic!("case {index}: nothing breaks {promise}"));
+        assert_eq!(failure.shrunk_broken.promise, promise, "case {index}");
+        assert!(
+            failure.shrunk.script.len() <= 12,
+            "case {index}: too many actions after shrinking: {:#?}",
+            failure.shrunk.script
+        );
     }
 }
 
 #[test]
-fn with_the_rules_kept_nothing_breaks_and_all_catch_up() {
-    assert_eq!(found(|_| (), None, 60).map(|found| (found.seed, found.shrunk_broken)), None);
+fn the_correct_protocol_keeps_its_promises_and_converges() {
+    assert_eq!(hunt_with(|_| (), None, 60).map(|failure| (failure.seed, failure.shrunk_broken)), None);
 }
 
 #[test]
-fn whatever_disks_are_lost_replicas_converge_and_an_overfull_room_is_noticed() {
-    let mut overfull = 0;
+fn after_disk_loss_replicas_converge_and_an_overfull_room_is_reported() {
+    let mut overfull_count = 0;
     // The requests end before the run does, so that the replicas come to rest.
     let mut quiet = scenario(|_| ());
     quiet.until = Time(60_000_000);
-    for nth in 0..300 {
+    for index in 0..300 {
         let ops = [
             Op::Take { key: "places".to_owned(), count: 1 },
             Op::Append { key: "visitors".to_owned(), value: "1".to_owned() },
         ];
-        let action = Action::Request { to: ProcessId(3 + (nth % 3) as u8).into(), op: ops[nth % 2].clone() };
-        quiet.script.push(Scheduled { at: Time(nth as u64 * 120_000), by: By::Lesson, action });
+        let action = Action::Request { to: ProcessId(3 + (index % 3) as u8).into(), op: ops[index % 2].clone() };
+        quiet.script.push(Scheduled { at: Time(index as u64 * 120_000), by: By::Lesson, action });
     }
     quiet.clients.iter_mut().for_each(|client| client.op_interval = None);
-    for (seed, run) in runs(&quiet, 60) {
+    for (seed, run) in runs_with_all_faults(&quiet, 60) {
         let view = run.view();
-        let is_mended = view.nodes.iter().all(|node| node.status == Status::Up) && view.cuts.is_empty();
-        assert!(!is_mended || view.nodes.iter().all(|node| node.kv_entries == view.nodes[0].kv_entries), "seed {seed}");
+        let is_healed = view.nodes.iter().all(|node| node.status == Status::Up) && view.cuts.is_empty();
+        assert!(!is_healed || view.nodes.iter().all(|node| node.kv_entries == view.nodes[0].kv_entries), "seed {seed}");
         assert_eq!(figure(&run, "Inside") > 20, is_broken(&run, "Room for all"), "seed {seed}");
-        assert!(figure(&run, "Inside") + figure(&run, "Turned away") <= 150, "seed {seed}: somebody counts twice");
-        overfull += u32::from(is_broken(&run, "Room for all"));
+        assert!(figure(&run, "Inside") + figure(&run, "Turned away") <= 150, "seed {seed}: a visitor is counted twice");
+        overfull_count += u32::from(is_broken(&run, "Room for all"));
     }
-    assert!(overfull > 0);
+    assert!(overfull_count > 0);
 }

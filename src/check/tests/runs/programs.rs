@@ -1,4 +1,4 @@
-//! Hunting among programs: each broken rule is found and shrunk, and with the rules kept nothing is.
+//! Hunts in services that run small programs. Every broken rule is caught, and the correct system survives.
 
 use check::hunt::{Found, Judge, Options};
 use model::scenario::ClientConfig;
@@ -7,11 +7,11 @@ use protocol_programs::{Isolation, ProgramVersion, ProgramsConfig, ServiceConfig
 use registry::{ProtocolConfig, Scenario};
 use sim::{ProcessId, Span, Time};
 
-use crate::lost_disks::{figure, is_broken, runs, told};
+use crate::all_faults::{count_events, figure, is_broken, runs_with_all_faults};
 
 const END: Time = Time(20_000_000);
 
-/// Each on the node of its place. The first three have a client each.
+/// Service `n` runs on node `n`. The first three have one client each.
 const SERVICES: [(&str, &str); 5] = [
     ("Left", "begin; read a; read b; stop if a + b < 3; write a = a - 3; note for Courier; commit"),
     ("Right", "begin; read a; read b; stop if a + b < 3; write b = b - 3; note for Courier; commit"),
@@ -24,8 +24,8 @@ fn lines(text: &str) -> Vec<String> {
     text.split("; ").map(str::to_owned).collect()
 }
 
-/// Payments from two purses at serializable, each with a note, a courier and a warehouse that remembers.
-fn scenario(change: fn(&mut ProgramsConfig)) -> Scenario {
+/// Serializable payments from two accounts, with an outbox, a relay (`Courier`) and an idempotent warehouse.
+fn scenario(configure: fn(&mut ProgramsConfig)) -> Scenario {
     let service = |(id, (name, steps)): (u8, (&str, &str))| ServiceConfig {
         name: name.to_owned(),
         instance_nodes: vec![ProcessId(id)],
@@ -45,22 +45,24 @@ fn scenario(change: fn(&mut ProgramsConfig)) -> Scenario {
         services: (0..).zip(SERVICES).map(service).collect(),
         ..ProgramsConfig::default()
     };
-    change(&mut config);
-    let client = |nth: u8| ClientConfig {
-        linked_servers: vec![ProcessId(nth)],
-        ..writer(&format!("c{}", nth + 1), 1_300 + 40 * u64::from(nth * nth), 1_000)
+    configure(&mut config);
+    let client = |index: u8| ClientConfig {
+        linked_servers: vec![ProcessId(index)],
+        ..writer(&format!("c{}", index + 1), 1_300 + 40 * u64::from(index * index), 1_000)
     };
-    let (nodes, clients) = (lines("A; B; C; D; E; DB; Queue"), (0..3).map(client).collect());
+    let nodes = lines("A; B; C; D; E; DB; Queue");
+    let clients = (0..3).map(client).collect();
     Scenario { seed: 0, ..testing::scenario(ProtocolConfig::Programs(config), nodes, clients, END) }
 }
 
-fn found(change: fn(&mut ProgramsConfig), promise: Option<&str>, seeds: u64) -> Option<Found> {
-    let judge = Judge { promise: promise.map(str::to_owned), live: Some(Span::from_secs(6)), ..Judge::default() };
-    let options = Options { judge, seeds: 0..seeds, until: END, jobs: 2, shrink_runs: 300, ..Options::default() };
-    crate::common::found(&scenario(change), &options)
+fn hunt_with(configure: fn(&mut ProgramsConfig), promise: Option<&str>, seeds: u64) -> Option<Found> {
+    let checker = Judge { promise: promise.map(str::to_owned), live: Some(Span::from_secs(6)), ..Judge::default() };
+    let options =
+        Options { judge: checker, seeds: 0..seeds, until: END, jobs: 2, shrink_runs: 300, ..Options::default() };
+    crate::common::find_failure(&scenario(configure), &options)
 }
 
-/// The left purse sends a field through the courier, which doesn't know it.
+/// Makes `Left` send a field through the relay, which doesn't know the field and strips it.
 fn drop_a_field(config: &mut ProgramsConfig) {
     config.services[0].program_versions[0].source_lines = lines("send to Courier with gift");
     config.services[3].program_versions[0].source_lines.insert(0, "expect".to_owned());
@@ -68,7 +70,7 @@ fn drop_a_field(config: &mut ProgramsConfig) {
     config.broken_rules.strip_fields_on_forward = true;
 }
 
-/// What is changed, and the promise that breaks.
+/// A change to the configuration, and the promise that it violates.
 type Case = (fn(&mut ProgramsConfig), &'static str);
 
 const CASES: [Case; 10] = [
@@ -86,32 +88,37 @@ const CASES: [Case; 10] = [
 
 #[test]
 fn each_broken_rule_is_found_and_shrunk() {
-    for (nth, (change, promise)) in CASES.into_iter().enumerate() {
-        let found = found(change, Some(promise), 600).unwrap_or_else(|| panic!("case {nth}: nothing breaks {promise}"));
-        assert_eq!(found.shrunk_broken.promise, promise, "case {nth}");
-        assert!(found.shrunk.script.len() <= 12, "case {nth} is shrunk: {:#?}", found.shrunk.script);
+    for (index, (configure, promise)) in CASES.into_iter().enumerate() {
+        let failure = hunt_with(configure, Some(promise), 600)
+            .unwrap_or_else(|| panic!("case {index}: nothing breaks {promise}"));
+        assert_eq!(failure.shrunk_broken.promise, promise, "case {index}");
+        assert!(
+            failure.shrunk.script.len() <= 12,
+            "case {index}: too many actions after shrinking: {:#?}",
+            failure.shrunk.script
+        );
     }
 }
 
 #[test]
-fn with_the_rules_kept_nothing_breaks_and_whatever_is_owed_arrives() {
-    assert_eq!(found(|_| (), None, 60).map(|found| (found.seed, found.shrunk_broken)), None);
-    let in_order = found(|config| config.deliver_in_order = true, None, 60);
-    assert_eq!(in_order.map(|found| (found.seed, found.shrunk_broken)), None);
+fn the_correct_system_keeps_its_promises_and_delivers_every_message() {
+    assert_eq!(hunt_with(|_| (), None, 60).map(|failure| (failure.seed, failure.shrunk_broken)), None);
+    let in_order = hunt_with(|config| config.deliver_in_order = true, None, 60);
+    assert_eq!(in_order.map(|failure| (failure.seed, failure.shrunk_broken)), None);
 }
 
 #[test]
-fn whatever_disks_are_lost_the_figures_are_those_of_the_rows_and_a_loss_is_noticed() {
-    let mut losses = 0;
-    for (seed, run) in runs(&scenario(|_| ()), 150) {
+fn after_disk_loss_figures_match_the_rows_and_data_loss_is_reported() {
+    let mut loss_count = 0;
+    for (seed, run) in runs_with_all_faults(&scenario(|_| ()), 150) {
         let rows = &run.view().nodes[5].kv_entries;
-        let purses: i64 = rows[..2].iter().map(|row| row.value.as_ref().unwrap().parse::<i64>().unwrap()).sum();
-        assert_eq!(figure(&run, "Money"), purses + 3 * told(&run, "sends the parcel"), "seed {seed}");
-        let was_wiped = told(&run, "empties DB's disk") > 0 && run.view().nodes[5].status.is_up_or_paused();
-        let may_have_lost = told(&run, "empties DB's disk") + told(&run, "DB's fsync lie") > 0;
-        let is_noticed = is_broken(&run, "Durability");
-        assert!(if is_noticed { may_have_lost } else { !was_wiped }, "seed {seed}");
-        losses += u32::from(is_noticed);
+        let balance: i64 = rows[..2].iter().map(|row| row.value.as_ref().unwrap().parse::<i64>().unwrap()).sum();
+        assert_eq!(figure(&run, "Money"), balance + 3 * count_events(&run, "sends the parcel"), "seed {seed}");
+        let was_wiped = count_events(&run, "empties DB's disk") > 0 && run.view().nodes[5].status.is_up_or_paused();
+        let may_have_lost = count_events(&run, "empties DB's disk") + count_events(&run, "DB's fsync lie") > 0;
+        let is_reported = is_broken(&run, "Durability");
+        assert!(if is_reported { may_have_lost } else { !was_wiped }, "seed {seed}");
+        loss_count += u32::from(is_reported);
     }
-    assert!(losses > 0);
+    assert!(loss_count > 0);
 }

@@ -1,4 +1,4 @@
-//! Hunting through a service in two regions: with its rules kept nothing breaks, and each broken rule is found.
+//! Hunts in a two-region service. Every broken rule is caught, and the correct service survives.
 
 use check::hunt::{Found, Kind, Mix, Options};
 use model::op::OpKind;
@@ -8,15 +8,16 @@ use protocol_regions::{BrokenRegionsRules, PartitionPolicy, ReadLocation, Region
 use registry::{ProtocolConfig, Scenario};
 use sim::{ProcessId, Time};
 
-/// A shop with three clients. Without tokens each has one node only: who goes on with another may miss what it wrote.
+/// A shop with three clients. Sticky clients get a single node, because after a failover they could miss their own
+/// writes.
 fn shop(config: RegionsConfig) -> Scenario {
-    let alone = config.session_mode == SessionMode::Sticky;
-    let client = |name: &str, near: core::ops::Range<u8>, every: u64, does: &[OpKind]| ClientConfig {
-        linked_servers: near.map(ProcessId).take(if alone { 1 } else { usize::MAX }).collect(),
-        op_kinds: does.to_vec(),
-        ..writer(name, every, 2_000)
+    let is_sticky = config.session_mode == SessionMode::Sticky;
+    let client = |name: &str, servers: core::ops::Range<u8>, interval_ms: u64, op_kinds: &[OpKind]| ClientConfig {
+        linked_servers: servers.map(ProcessId).take(if is_sticky { 1 } else { usize::MAX }).collect(),
+        op_kinds: op_kinds.to_vec(),
+        ..writer(name, interval_ms, 2_000)
     };
-    let roaming = if alone { 4..5 } else { 0..5 };
+    let roaming = if is_sticky { 4..5 } else { 0..5 };
     let clients = vec![
         client("c1", 0..2, 170, &[OpKind::Take, OpKind::Append, OpKind::Put, OpKind::Get]),
         client("c2", 2..5, 230, &[OpKind::Append, OpKind::Get, OpKind::Take]),
@@ -28,7 +29,7 @@ fn shop(config: RegionsConfig) -> Scenario {
     }
 }
 
-fn serving() -> RegionsConfig {
+fn always_available() -> RegionsConfig {
     RegionsConfig {
         likes_policy: PartitionPolicy::AlwaysAvailable,
         profile_policy: PartitionPolicy::AlwaysAvailable,
@@ -38,55 +39,67 @@ fn serving() -> RegionsConfig {
     }
 }
 
-fn found(config: RegionsConfig, seeds: u64, mix: Mix) -> Option<Found> {
+fn hunt_with(config: RegionsConfig, seeds: u64, mix: Mix) -> Option<Found> {
     let options = Options { seeds: 0..seeds, mix, until: Time(20_000_000), jobs: 2, ..Options::default() };
-    crate::common::found(&shop(config), &options)
+    crate::common::find_failure(&shop(config), &options)
 }
 
 #[test]
-fn with_the_rules_kept_nothing_breaks_under_any_fault() {
+fn the_correct_service_survives_the_default_faults() {
     let refusing = || RegionsConfig {
         likes_policy: PartitionPolicy::Linearizable,
         profile_policy: PartitionPolicy::Linearizable,
-        ..serving()
+        ..always_available()
     };
     let relaying = |session_mode, base| RegionsConfig { session_mode, forward_via_peers: true, ..base };
-    let overselling = RegionsConfig { stock_policy: PartitionPolicy::AlwaysAvailable, ..serving() };
+    let overselling = RegionsConfig { stock_policy: PartitionPolicy::AlwaysAvailable, ..always_available() };
     let read_at_home = |base| RegionsConfig { read_location: ReadLocation::HomeNode, ..base };
     for (name, config) in [
-        ("sticky", serving()),
-        ("token", relaying(SessionMode::CausalToken, serving())),
+        ("sticky", always_available()),
+        ("token", relaying(SessionMode::CausalToken, always_available())),
         ("any", relaying(SessionMode::RoundRobin, overselling)),
         ("refusing", read_at_home(refusing())),
         ("refusing, with tokens", relaying(SessionMode::CausalToken, refusing())),
-        ("read at home", RegionsConfig { home_node_override: Some(ProcessId(0)), ..read_at_home(serving()) }),
+        ("read at home", RegionsConfig { home_node_override: Some(ProcessId(0)), ..read_at_home(always_available()) }),
     ] {
-        let found = found(config, testing::seeds(40).end, Mix::default());
-        assert_eq!(found.map(|found| (found.seed, found.shrunk_broken, found.shrunk.script)), None, "{name}");
+        let failure = hunt_with(config, testing::seeds(40).end, Mix::default());
+        assert_eq!(failure.map(|failure| (failure.seed, failure.shrunk_broken, failure.shrunk.script)), None, "{name}");
     }
 }
 
 #[test]
 fn each_broken_rule_is_found() {
-    let token = || RegionsConfig { session_mode: SessionMode::CausalToken, ..serving() };
+    let token = || RegionsConfig { session_mode: SessionMode::CausalToken, ..always_available() };
     let broken = |base, broken_rules| RegionsConfig { broken_rules, ..base };
     let rules = BrokenRegionsRules::default;
-    let splits =
+    let network_faults =
         || Mix::of([Kind::Partition, Kind::PartitionOneWay, Kind::Cut, Kind::Isolate, Kind::Shape, Kind::Request]);
     for (promise, config) in [
-        ("Stock never below zero", broken(serving(), BrokenRegionsRules { sell_during_partition: true, ..rules() })),
-        ("No like is lost", broken(serving(), BrokenRegionsRules { merge_counters_by_max: true, ..rules() })),
-        ("Conflicts are counted", broken(serving(), BrokenRegionsRules { drop_conflicts_silently: true, ..rules() })),
-        ("Replicas converge", broken(serving(), BrokenRegionsRules { last_arrival_wins: true, ..rules() })),
-        ("One history", broken(serving(), BrokenRegionsRules { ack_before_majority: true, ..rules() })),
+        (
+            "Stock never below zero",
+            broken(always_available(), BrokenRegionsRules { sell_during_partition: true, ..rules() }),
+        ),
+        ("No like is lost", broken(always_available(), BrokenRegionsRules { merge_counters_by_max: true, ..rules() })),
+        (
+            "Conflicts are counted",
+            broken(always_available(), BrokenRegionsRules { drop_conflicts_silently: true, ..rules() }),
+        ),
+        ("Replicas converge", broken(always_available(), BrokenRegionsRules { last_arrival_wins: true, ..rules() })),
+        ("One history", broken(always_available(), BrokenRegionsRules { ack_before_majority: true, ..rules() })),
         ("Read your writes", broken(token(), BrokenRegionsRules { ignore_session_token: true, ..rules() })),
         (
             "Refused means not done",
-            broken(serving(), BrokenRegionsRules { refuse_on_forward_timeout: true, ..rules() }),
+            broken(always_available(), BrokenRegionsRules { refuse_on_forward_timeout: true, ..rules() }),
         ),
     ] {
-        let Some(found) = found(config, 200, splits()) else { panic!("{promise}: nothing in 200 seeds") };
-        assert_eq!(found.shrunk_broken.promise, promise);
-        assert!(found.shrunk.script.len() <= 12, "{promise}: it is shrunk: {:#?}", found.shrunk.script);
+        let Some(failure) = hunt_with(config, 200, network_faults()) else {
+            panic!("{promise}: no failure in 200 seeds")
+        };
+        assert_eq!(failure.shrunk_broken.promise, promise);
+        assert!(
+            failure.shrunk.script.len() <= 12,
+            "{promise}: too many actions after shrinking: {:#?}",
+            failure.shrunk.script
+        );
     }
 }

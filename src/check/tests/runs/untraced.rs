@@ -1,4 +1,4 @@
-//! A run without a trace is the same run, and is judged alike.
+//! An untraced run has the same violations and the same history as a traced one.
 
 use check::hunt::Judge;
 use model::screening::ScreeningQuery;
@@ -6,7 +6,7 @@ use registry::{ProtocolConfig, random};
 
 #[test]
 fn random_runs_of_every_protocol_have_the_same_violation_and_the_same_history() {
-    let mut violations = 0;
+    let mut violation_count = 0;
     for name in ProtocolConfig::NAMES {
         for number in 0..8 {
             let scenario = random::scenario(name, number);
@@ -14,12 +14,15 @@ fn random_runs_of_every_protocol_have_the_same_violation_and_the_same_history() 
             let mut run = scenario.start().unwrap();
             run.seek(scenario.until);
             let invariants = run.view().invariants.into_iter();
-            let found = invariants.filter_map(|it| it.violation.map(|found| (it.name, found.at, found.description)));
-            assert_eq!(screening.violation, found.min_by_key(|(_, at, _)| *at), "{name} {number}");
+            let traced_violations = invariants.filter_map(|invariant| {
+                let violation = invariant.violation?;
+                Some((invariant.name, violation.at, violation.description))
+            });
+            assert_eq!(screening.violation, traced_violations.min_by_key(|(_, at, _)| *at), "{name} {number}");
             match screening.violation {
                 Some((promise, ..)) => {
                     assert_eq!(Judge::default().judge(&scenario).unwrap().broken.unwrap().promise, promise);
-                    violations += 1;
+                    violation_count += 1;
                 }
                 None => {
                     // Clients don't see where in a log their operations end up.
@@ -30,5 +33,5 @@ fn random_runs_of_every_protocol_have_the_same_violation_and_the_same_history() 
             }
         }
     }
-    assert!(violations >= 5, "only {violations} runs broke a promise");
+    assert!(violation_count >= 5, "only {violation_count} runs broke a promise");
 }

@@ -1,4 +1,4 @@
-//! Hunting through systems under load: with all rules kept nothing is found, and each broken rule is.
+//! Hunts in services under load. Every broken rule is caught, and the correct system survives.
 
 use check::hunt::{Judge, Options, Outcome, hunt};
 use model::testing::{self, client};
@@ -13,7 +13,7 @@ fn ms(ms: u64) -> Span {
     Span::from_millis(ms)
 }
 
-/// A front that balances, two services with a cache, a database, and everything that callers can do.
+/// A load balancer, two caching services and a database, with retries, hedging and a circuit breaker.
 fn tiers(broken_rules: BrokenLoadRules) -> Scenario {
     let workload = Workload {
         requests_per_second: 12,
@@ -76,40 +76,41 @@ fn tiers(broken_rules: BrokenLoadRules) -> Scenario {
         reordering: Share(0),
     };
     let config = LoadConfig { workload, tiers: vec![front, service, database], broken_rules, ..LoadConfig::default() };
-    let (protocol, clients) = (ProtocolConfig::Load(config), vec![client("c1", 1_000)]);
+    let protocol = ProtocolConfig::Load(config);
+    let clients = vec![client("c1", 1_000)];
     let network = Network { quality, links: Vec::new() };
     Scenario { seed: 0, network, ..testing::scenario(protocol, ["F", "S", "T", "DB"], clients, Time(30_000_000)) }
 }
 
 fn options(seeds: u64, promise: Option<&str>) -> Options {
-    let judge = Judge { promise: promise.map(str::to_owned), ..Judge::default() };
-    Options { seeds: 0..seeds, until: Time(30_000_000), jobs: 1, shrink_runs: 60, judge, ..Options::default() }
+    let checker = Judge { promise: promise.map(str::to_owned), ..Judge::default() };
+    Options { seeds: 0..seeds, until: Time(30_000_000), jobs: 1, shrink_runs: 60, judge: checker, ..Options::default() }
 }
 
 #[test]
-fn no_schedule_of_faults_breaks_what_is_promised() {
+fn the_correct_system_keeps_its_promises() {
     match hunt(&tiers(BrokenLoadRules::default()), &options(300, None), |_| {}).unwrap() {
-        Outcome::Clean(tally) => assert_eq!(tally.seeds, 300),
-        Outcome::Found(found) => panic!("seed {}: {:?}", found.seed, found.broken),
+        Outcome::Clean(stats) => assert_eq!(stats.seeds, 300),
+        Outcome::Found(failure) => panic!("seed {}: {:?}", failure.seed, failure.broken),
     }
 }
 
 #[test]
 fn each_broken_rule_is_found_by_the_promise_that_it_breaks() {
-    let none = BrokenLoadRules::default;
+    let intact = BrokenLoadRules::default;
     for (promise, rules) in [
-        ("Bounded queue", BrokenLoadRules { ignore_queue_bound: true, ..none() }),
-        ("Bounded concurrency", BrokenLoadRules { no_concurrency_limit: true, ..none() }),
-        ("Retry budget", BrokenLoadRules { overdraw_retry_budget: true, ..none() }),
-        ("Conservation", BrokenLoadRules { omit_refused_from_stats: true, ..none() }),
-        ("Little's law", BrokenLoadRules { reset_latency_on_retry: true, ..none() }),
-        ("One answer", BrokenLoadRules { count_ended_requests: true, ..none() }),
+        ("Bounded queue", BrokenLoadRules { ignore_queue_bound: true, ..intact() }),
+        ("Bounded concurrency", BrokenLoadRules { no_concurrency_limit: true, ..intact() }),
+        ("Retry budget", BrokenLoadRules { overdraw_retry_budget: true, ..intact() }),
+        ("Conservation", BrokenLoadRules { omit_refused_from_stats: true, ..intact() }),
+        ("Little's law", BrokenLoadRules { reset_latency_on_retry: true, ..intact() }),
+        ("One answer", BrokenLoadRules { count_ended_requests: true, ..intact() }),
     ] {
         match hunt(&tiers(rules), &options(30, Some(promise)), |_| {}).unwrap() {
             Outcome::Clean(_) => panic!("{promise} is not broken"),
-            Outcome::Found(found) => {
-                assert_eq!(found.broken.promise, promise);
-                assert!(found.shrunk.script.len() <= found.staged.script.len());
+            Outcome::Found(failure) => {
+                assert_eq!(failure.broken.promise, promise);
+                assert!(failure.shrunk.script.len() <= failure.staged.script.len());
             }
         }
     }
@@ -117,23 +118,26 @@ fn each_broken_rule_is_found_by_the_promise_that_it_breaks() {
 
 #[test]
 fn a_health_checker_without_its_safeguards_is_found() {
-    let none = BrokenLoadRules::default;
-    let checked = |rules, may_remove| {
+    let intact = BrokenLoadRules::default;
+    let hunt_with_health_check = |rules, max_removed_share| {
         let mut scenario = tiers(rules);
         let ProtocolConfig::Load(load) = &mut scenario.protocol else { unreachable!() };
         load.workload.health_check =
-            Some(HealthCheck { max_removed_share: may_remove, interval: ms(300), ..HealthCheck::default() });
+            Some(HealthCheck { max_removed_share, interval: ms(300), ..HealthCheck::default() });
         load.tiers.remove(0);
         load.tiers[0].nodes.push(ProcessId(0));
-        crate::common::found(&scenario, &options(60, None))
-            .map(|found| (found.shrunk_broken.promise, found.shrunk.script.len()))
+        crate::common::find_failure(&scenario, &options(60, None))
+            .map(|failure| (failure.shrunk_broken.promise, failure.shrunk.script.len()))
     };
-    assert_eq!([checked(none(), Share::ALL), checked(none(), Share(0))], [None, None]);
-    for (rules, may_remove) in [
-        (BrokenLoadRules { remove_all_unhealthy: true, ..none() }, Share::ALL),
-        (BrokenLoadRules { ignore_removal_limit: true, ..none() }, Share(0)),
+    assert_eq!(
+        [hunt_with_health_check(intact(), Share::ALL), hunt_with_health_check(intact(), Share(0))],
+        [None, None]
+    );
+    for (rules, max_removed_share) in [
+        (BrokenLoadRules { remove_all_unhealthy: true, ..intact() }, Share::ALL),
+        (BrokenLoadRules { ignore_removal_limit: true, ..intact() }, Share(0)),
     ] {
-        let (promise, actions) = checked(rules, may_remove).expect("it is found");
+        let (promise, actions) = hunt_with_health_check(rules, max_removed_share).expect("the broken rule is caught");
         assert!(promise == "Removal limit" && actions <= 6, "{promise} after {actions} actions");
     }
 }

@@ -5,13 +5,13 @@ use registry::Scenario;
 use sim::{Action, ClockChange, Latency};
 
 /// Rounds the amounts of each action to as few digits as `still_fails` allows.
-pub fn round_amounts(run: &mut Scenario, still_fails: &mut dyn FnMut(&Scenario) -> bool) {
-    for nth in 0..run.script.len() {
+pub fn round_amounts(scenario: &mut Scenario, still_fails: &mut dyn FnMut(&Scenario) -> bool) {
+    for index in 0..scenario.script.len() {
         for digits in 2..=4 {
-            let mut candidate = run.clone();
-            round_action(&mut candidate.script[nth].action, digits);
-            if candidate.script == run.script || still_fails(&candidate) {
-                *run = candidate;
+            let mut candidate = scenario.clone();
+            round_action(&mut candidate.script[index].action, digits);
+            if candidate.script == scenario.script || still_fails(&candidate) {
+                *scenario = candidate;
                 break;
             }
         }
@@ -20,17 +20,17 @@ pub fn round_amounts(run: &mut Scenario, still_fails: &mut dyn FnMut(&Scenario) 
 
 fn round_action(action: &mut Action<Op>, digits: u32) {
     match action {
-        Action::DelayMessage { by, .. } => round(&mut by.0, digits),
+        Action::DelayMessage { by: delay, .. } => round(&mut delay.0, digits),
         Action::SetClock { change: ClockChange::Step(us), .. } => round(us, digits),
         Action::SetClock { change: ClockChange::Drift(ppm), .. } => round(ppm, digits),
         Action::Shape { change: Some(change), .. } => {
             for share in [&mut change.loss, &mut change.duplication, &mut change.reordering].into_iter().flatten() {
                 round(&mut share.0, digits);
             }
-            if let Some(Latency::Uniform(least, most) | Latency::LongTail { usual: least, most }) = &mut change.latency
+            if let Some(Latency::Uniform(min, max) | Latency::LongTail { usual: min, most: max }) = &mut change.latency
             {
-                round(&mut least.0, digits);
-                round(&mut most.0, digits);
+                round(&mut min.0, digits);
+                round(&mut max.0, digits);
             }
         }
         _ => {}

@@ -1,0 +1,152 @@
+//! Dispatches each kind of predicate to its check, and combines the results of `all` and `any`.
+
+use model::words::has_words;
+use sim::Time;
+
+use super::leaders::has_role;
+use super::{Facts, metrics};
+use crate::finding::{Finding, NOT_YET, Unit};
+use crate::history::Level;
+use crate::predicate::{Predicate, SpanText, format_count};
+
+impl Facts {
+    /// Evaluates one of the predicates that these facts were gathered for.
+    pub(crate) fn evaluate(&self, predicate: &Predicate) -> Finding {
+        match predicate {
+            Predicate::LeaderIn(on) => self.describe_leaders(self.leaders().any(|node| on.contains(&node.name))),
+            Predicate::Leaders(count) => self.check_leader_count(*count),
+            Predicate::Epoch { node, is } => self.check_node(node, |node| node.epoch == *is),
+            Predicate::EpochAtLeast { node, at_least } => self.check_node(node, |node| node.epoch >= *at_least),
+            Predicate::Plays { node, part } => self.check_node(node, |node| has_role(node, *part)),
+            Predicate::Settled { on, at_least } => self.check_committed_at_least(on, *at_least),
+            Predicate::Unsettled { on, at_least } => self.check_uncommitted_at_least(on, *at_least),
+            Predicate::SettledIs { on, is } => self.check_commit_index(on, *is),
+            Predicate::Log { node, terms } => self.check_log_terms(node, terms),
+            Predicate::SameLog(on) => self.check_same_log(on),
+            Predicate::Shows { node, row, is } => self.check_inspector_row(node, row, is),
+            Predicate::ReadGave { client, key, value } => self.check_last_read(client, key, value.as_deref()),
+            Predicate::Tells { words, since, at_least, at_most } => {
+                self.check_event_count(words, *since, *at_least, *at_most)
+            }
+            Predicate::Available { since, each, at_least, at_most } => {
+                self.check_availability(since.0, each.0, *at_least, *at_most)
+            }
+            Predicate::NoCommitFor(lasting) => self.check_no_commit_for(lasting.0),
+            Predicate::Figure { name, at_least, at_most } => self.check_figure(name, *at_least, *at_most),
+            Predicate::Headline(words) => match &self.headline {
+                Some(text) => Finding::new(has_words(text, words), text.clone()),
+                None => Finding::new(false, "nothing has happened yet".to_owned()),
+            },
+            Predicate::Oversold(key) => {
+                let entry = self.oversold.iter().find(|(_, counted_key)| counted_key == key);
+                entry.map_or_else(|| Finding::unknown(format!("{key} isn't counted")), |(finding, _)| finding.clone())
+            }
+            Predicate::Breaks(promise) => self.check_invariant_violated(promise),
+            Predicate::Goodput(_)
+            | Predicate::Offered(_)
+            | Predicate::Extra(_)
+            | Predicate::Latency { .. }
+            | Predicate::Share(_)
+            | Predicate::Arrivals(_)
+            | Predicate::Utilisation(_)
+            | Predicate::Queued(_) => self.check_metric(predicate),
+            Predicate::Success { lasting, client, at_least, at_most } => {
+                self.check_success_rate(lasting.0, client.as_deref(), *at_least, *at_most)
+            }
+            Predicate::Effects { client, at_least } => self.check_effect_count(client, *at_least),
+            Predicate::FaultsOnlyOn(on) => self.check_faults_only_on(on),
+            Predicate::SkewAtMost(skew) => self.check_clock_skew(skew.0),
+            Predicate::MajorityLinked(expected) => self.check_majority_linked(*expected),
+            Predicate::Answered { since, to, key, at_least, at_most } => {
+                self.check_answered((since.0, to.0), key.as_deref(), *at_least, *at_most)
+            }
+            Predicate::Took { percent, since, of, at_least, at_most } => {
+                self.check_op_latency(*percent, since.0, *of, (at_least.map(|span| span.0), at_most.map(|span| span.0)))
+            }
+            Predicate::Acknowledged(count) => self.check_acknowledged(*count),
+            Predicate::AcknowledgedAmid { leaders, at_least: count } => self.check_acknowledged_amid(*leaders, *count),
+            Predicate::Waits { client, lasting } => self.check_waiting_time(client, lasting.0),
+            Predicate::LeadersAtOnce { count, lasting } => {
+                let words = format!("{} at once", format_count(u64::from(*count), "leader", "or more leaders"));
+                self.check_longest_period(lasting.0, &words, |leaders| leaders >= *count)
+            }
+            Predicate::NoLeaderFor(lasting) => {
+                self.check_longest_period(lasting.0, "without a leader", |leaders| leaders == 0)
+            }
+            Predicate::ElectionsAtMost(count) => self.check_elections(*count, |actual, max| actual <= max),
+            Predicate::ElectionsAtLeast(count) => self.check_elections(*count, |actual, min| actual >= min),
+            Predicate::CrashesAtMost(count) => self.check_crashes_at_most(*count),
+            Predicate::PromisesHold(expected) => self.check_invariants_hold(*expected),
+            Predicate::NoAcknowledgedWriteLost(expected) => self.check_no_write_lost(*expected),
+            Predicate::All(inner) => self.combine(inner, false),
+            Predicate::Any(inner) => self.combine(inner, true),
+            Predicate::Not(inner) => {
+                let Finding { holds, known: is_known, found: description, .. } = self.evaluate(inner);
+                Finding { holds: is_known && !holds, known: is_known, found: description, progress: None }
+            }
+            Predicate::Linearizable(expected) => self.check_consistency(Level::Linearizable, *expected),
+            Predicate::Consistent { model, holds } => self.check_consistency(*model, *holds),
+        }
+    }
+
+    /// Combines predicates with "or" if `is_any`, and with "and" otherwise.
+    ///
+    /// The logic is three-valued: an unknown operand makes the result unknown, unless another operand decides it.
+    fn combine(&self, operands: &[Predicate], is_any: bool) -> Finding {
+        let findings: Vec<Finding> = operands.iter().map(|predicate| self.evaluate(predicate)).collect();
+        let is_decided = findings.iter().any(|finding| finding.known && finding.holds == is_any);
+        let is_known = is_decided || findings.iter().all(|finding| finding.known);
+        // A failed "and" describes only the operands that failed.
+        let relevant = findings.iter().filter(|finding| is_any || !is_decided || finding.known && !finding.holds);
+        let mut descriptions: Vec<&str> = relevant.map(|finding| finding.found.as_str()).collect();
+        descriptions.dedup();
+        if descriptions.len() > 1 {
+            descriptions.retain(|description| *description != NOT_YET);
+        }
+        // A meter has no label, so show only an unambiguous one: a percentage, or the last unmet operand beside it.
+        let is_percentage = |finding: &&Finding| finding.progress.is_some_and(|meter| meter.unit == Unit::Percent);
+        let metered = match &findings.iter().filter(|finding| !finding.holds).collect::<Vec<_>>()[..] {
+            [only] if findings.iter().any(|finding| is_percentage(&finding)) => Some(*only),
+            _ => findings.iter().find(is_percentage),
+        };
+        let progress = metered.filter(|_| !is_any).and_then(|finding| finding.progress);
+        Finding { holds: is_known && is_decided == is_any, known: is_known, found: descriptions.join("; "), progress }
+    }
+
+    fn check_metric(&self, predicate: &Predicate) -> Finding {
+        let Some(metrics) = &self.metrics else {
+            return Finding::unknown("nothing is measured in this run".to_owned());
+        };
+        let find_node = |name: &str| self.node(name).map(|node| node.id);
+        metrics::evaluate(metrics, self.at(), predicate, find_node).unwrap_or_else(Finding::unknown)
+    }
+
+    fn check_figure(&self, name: &str, min: Option<u32>, max: Option<u32>) -> Finding {
+        let Some(value) = self.figure(name) else { return Finding::unknown(format!("there is no figure {name}")) };
+        let holds = min.is_none_or(|min| value >= min.into()) && max.is_none_or(|max| value <= max.into());
+        Finding::new(holds, format!("{name}: {value}"))
+    }
+
+    /// Counts the events that mention all of `words`. Without bounds, there must be at least one.
+    fn check_event_count(
+        &self,
+        words: &[String],
+        since: Option<SpanText>,
+        min: Option<u32>,
+        max: Option<u32>,
+    ) -> Finding {
+        let since = since.map_or(Time::ZERO, |since| Time::ZERO + since.0);
+        let mut matches = self.quoted_events.matching(words).filter(|event| event.at >= since);
+        let first = matches.next();
+        let count = first.map_or(0, |_| 1 + matches.count() as u64);
+        let min = min.or(max.is_none().then_some(1)).map_or(0, u64::from);
+        let description = match first {
+            None => NOT_YET.to_owned(),
+            Some(first) => {
+                let events = format_count(count, "event", "events");
+                format!("{events}, the first at {}: {}", first.at, first.text)
+            }
+        };
+        Finding::new(min <= count && max.is_none_or(|max| count <= u64::from(max)), description)
+    }
+}

@@ -1,0 +1,59 @@
+//! Predicates about the protocol's invariants and the consistency of the clients' history.
+
+use model::view::Violation;
+
+use super::Facts;
+use crate::finding::Finding;
+use crate::history::{Level, Verdict};
+
+impl Facts {
+    pub(super) fn check_invariants_hold(&self, expected: bool) -> Finding {
+        let mut violations = self.view.invariants.iter().filter_map(|invariant| {
+            let Violation { at, description, .. } =
+                invariant.violation.as_ref().filter(|violation| violation.at <= self.at())?;
+            Some(format!("{} broke at {at}: {description}", invariant.name))
+        });
+        let first_violation = violations.next();
+        Finding::new(
+            first_violation.is_none() == expected,
+            first_violation.unwrap_or_else(|| "every promise holds".to_owned()),
+        )
+    }
+
+    pub(super) fn check_invariant_violated(&self, name: &str) -> Finding {
+        let Some(invariant) = self.view.invariants.iter().find(|invariant| invariant.name == name) else {
+            return Finding::unknown(format!("there is no promise {name}"));
+        };
+        match invariant.violation.as_ref().filter(|violation| violation.at <= self.at()) {
+            Some(Violation { at, description, .. }) => {
+                Finding::new(true, format!("{name} broke at {at}: {description}"))
+            }
+            None => Finding::new(false, format!("the promise “{name}” still holds")),
+        }
+    }
+
+    pub(super) fn check_consistency(&self, level: Level, expected: bool) -> Finding {
+        let phrase = level.phrase();
+        match self.verdict(level) {
+            Some(Verdict::Holds) => Finding::new(expected, format!("the clients' history is {phrase}")),
+            Some(Verdict::Fails(witness)) => {
+                let sentence = witness.sentence.trim_end_matches('.');
+                Finding::new(!expected, format!("the clients' history is not {phrase}: {sentence}"))
+            }
+            Some(Verdict::Unknown(bound)) => {
+                Finding::unknown(format!("unknown whether it is {phrase}: {bound} was reached"))
+            }
+            Some(Verdict::NotJudged { .. }) => {
+                Finding::unknown(format!("unknown whether it is {phrase}: that isn't defined for appends"))
+            }
+            None => {
+                let reason = self.consistency_report.as_ref().err().map_or("", String::as_str);
+                Finding::unknown(format!("unknown whether it is {phrase}: {reason}"))
+            }
+        }
+    }
+
+    fn verdict(&self, level: Level) -> Option<&Verdict> {
+        self.consistency_report.as_ref().ok()?.verdict(level)
+    }
+}

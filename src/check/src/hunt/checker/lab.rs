@@ -1,0 +1,144 @@
+//! Checks a run against its lab's promise.
+
+use model::headline::format_span;
+use model::scenario::ValidationError;
+use registry::{Run, Scenario};
+use sim::{Span, Time};
+
+use super::{ANSWERS, Broken, Judge, NEVER_PANICS, Verdict, history_promise};
+use crate::facts::{Facts, QuotedEvents};
+use crate::history::Level;
+use crate::hunt::promise::{LabPromise, changes_setting, unhealed_faults};
+use crate::predicate::Predicate;
+use crate::stop::{Stop, event_count};
+
+/// The time between two evaluations of a promise's predicate.
+const POLL_INTERVAL: Span = Span::from_secs(1);
+
+impl LabPromise {
+    /// Checks a run against the promise, and against `consistency` if that is set.
+    pub(super) fn check(&self, scenario: &Scenario, consistency: Option<Level>) -> Result<Verdict, ValidationError> {
+        let mut verdict =
+            Verdict { broken: None, replay_scenario: None, stopped: None, simulated: Time::ZERO, events: 0 };
+        if !self.is_fair(scenario) {
+            verdict.stopped = Some(Stop { at: Time::ZERO, why: "a fault is never healed".to_owned() });
+            return Ok(verdict);
+        }
+        let consistency = consistency.or(self.promise.consistency);
+        if !self.invariants.is_empty() || consistency.is_some() {
+            verdict = self.check_safety(scenario, consistency)?;
+        }
+        if let Some(predicate) = self.promise.that.as_ref().filter(|_| verdict.broken.is_none()) {
+            let polled = self.poll_predicate(scenario, predicate)?;
+            verdict = Verdict { stopped: polled.stopped.or(verdict.stopped), ..polled };
+        }
+        Ok(verdict)
+    }
+
+    fn check_safety(&self, scenario: &Scenario, consistency: Option<Level>) -> Result<Verdict, ValidationError> {
+        let checker_for =
+            |name: Option<&str>| Judge { promise: name.map(str::to_owned), consistency, ..Judge::default() };
+        let history = consistency.map(history_promise);
+        let promised_names = || self.invariants.iter().copied().chain(history.as_deref());
+        let is_promised = |name: &str| {
+            promised_names().any(|promised| promised == name)
+                || name == NEVER_PANICS
+                || (name == ANSWERS && !self.promise.has_checks())
+        };
+        let mut verdict = checker_for(None).judge(scenario)?;
+        // A run ends at its first violation, so an invariant outside the promise can hide one inside it.
+        if verdict.broken.as_ref().is_some_and(|broken| !is_promised(&broken.promise)) {
+            for name in promised_names() {
+                verdict = checker_for(Some(name)).judge(scenario)?;
+                if verdict.broken.is_some() {
+                    break;
+                }
+            }
+        }
+        let declared_history = self.promise.consistency.map(history_promise);
+        if let Some(broken) = &mut verdict.broken
+            && self.promise.invariants.iter().chain(&declared_history).any(|name| *name == broken.promise)
+        {
+            broken.promise.clone_from(&self.promise.text);
+        }
+        Ok(verdict)
+    }
+
+    /// Evaluates the predicate whenever it is due. The run is undecided if the last result is unknown.
+    fn poll_predicate(&self, scenario: &Scenario, predicate: &Predicate) -> Result<Verdict, ValidationError> {
+        let mut run = scenario.start()?;
+        let mut quoted_events = QuotedEvents::default();
+        let mut broken = None;
+        let mut undecided_reason = Some("the run ends before the promise is due".to_owned());
+        for at in self.due_times(scenario) {
+            run.seek(at);
+            if let Some(stop) = Stop::of(&run).filter(|stop| stop.at <= at) {
+                undecided_reason = Some(stop.why);
+                break;
+            }
+            let facts = Facts::gather(&run, [predicate], quoted_events);
+            let finding = facts.evaluate(predicate);
+            undecided_reason = (!finding.known).then(|| finding.found.clone());
+            if finding.known && !finding.holds {
+                let earlier = self.promise.within.is_none().then(|| first_failure_before(&mut run, predicate, at));
+                let (at, failure) = earlier.flatten().unwrap_or_else(|| (at, describe_failure(&facts, predicate)));
+                let description = format!("{failure} (at {})", format_span(Span(at.0)));
+                broken = Some(Broken { promise: self.promise.text.clone(), at, facts: description });
+                break;
+            }
+            quoted_events = facts.quoted_events;
+        }
+        let simulated = run.cursor_time();
+        let stopped = undecided_reason.map(|reason| Stop { at: simulated, why: reason });
+        Ok(Verdict { broken, replay_scenario: None, stopped, simulated, events: event_count(&run) })
+    }
+
+    /// Returns the times at which the predicate must hold. A fault that is never healed suspends the promise only for
+    /// the recovery time after its start.
+    fn due_times(&self, scenario: &Scenario) -> Vec<Time> {
+        let permanent_faults: Vec<usize> = unhealed_faults(scenario, scenario.script.len()).collect();
+        let is_due = |at: &Time| {
+            let Some(within) = self.promise.within else { return true };
+            let applied_count = scenario.script.partition_point(|scheduled| scheduled.at <= *at);
+            let last = scenario.script[..applied_count]
+                .iter()
+                .rfind(|scheduled| !changes_setting(scenario, scheduled))
+                .map_or(Time::ZERO, |scheduled| scheduled.at);
+            last + within <= *at
+                && unhealed_faults(scenario, applied_count).all(|index| permanent_faults.contains(&index))
+        };
+        (1..=scenario.until.0.div_ceil(POLL_INTERVAL.0))
+            .map(|index| Time(index * POLL_INTERVAL.0).min(scenario.until))
+            .filter(is_due)
+            .collect()
+    }
+}
+
+/// Rescans the interval before a failure in finer steps, so that the lab opens while the cause is still visible.
+fn first_failure_before(run: &mut Run, predicate: &Predicate, end: Time) -> Option<(Time, String)> {
+    let start = end.0.saturating_sub(1) / POLL_INTERVAL.0 * POLL_INTERVAL.0;
+    (1..10).map(|tenth| Time(start + tenth * POLL_INTERVAL.0 / 10)).take_while(|at| *at < end).find_map(|at| {
+        run.seek(at);
+        let facts = Facts::gather(run, [predicate], QuotedEvents::default());
+        let finding = facts.evaluate(predicate);
+        (finding.known && !finding.holds).then(|| (at, describe_failure(&facts, predicate)))
+    })
+}
+
+/// Explains why a predicate doesn't hold, as a clause.
+fn describe_failure(facts: &Facts, predicate: &Predicate) -> String {
+    let fails = |operand: &&Predicate| {
+        let finding = facts.evaluate(operand);
+        finding.known && !finding.holds
+    };
+    let clause = match predicate {
+        Predicate::All(operands) => operands.iter().find(fails).map(|operand| describe_failure(facts, operand)),
+        Predicate::Figure { name, at_least, at_most } => facts.figure(name).and_then(|value| {
+            let above = at_most.filter(|max| value > i64::from(*max)).map(|max| ("above", max));
+            let (side, limit) = above.or(at_least.map(|min| ("below", min)))?;
+            Some(format!("“{name}” is {value}, {side} the limit of {limit}"))
+        }),
+        _ => None,
+    };
+    clause.unwrap_or_else(|| facts.evaluate(predicate).found)
+}

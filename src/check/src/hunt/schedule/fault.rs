@@ -1,0 +1,282 @@
+//! Turns a kind of fault into the actions that inject and heal it.
+
+use std::collections::BTreeMap;
+
+use model::op::{Admin, Op, ReadMode};
+use model::scenario::MembershipAlgorithm;
+use sim::{Action, Change, ClockChange, Latency, Pick, ProcessId, Span, Target};
+
+use super::params::Shape;
+use crate::hunt::mix::Kind;
+use crate::hunt::rng::RngStream;
+
+/// The largest drift of a `WildDrift` fault: 20%.
+const WILD_DRIFT_PPM: u64 = 200_000;
+
+/// The keys of random requests. They overlap with the keys that clients write unprompted.
+const KEYS: [&str; 3] = ["x", "y", "z"];
+
+/// The actions that start and end one fault. Both lists are empty if the scenario doesn't allow the fault.
+#[derive(Default)]
+pub(super) struct Fault {
+    pub(super) inject: Vec<Action<Op>>,
+    pub(super) heal: Vec<Action<Op>>,
+}
+
+impl Fault {
+    pub(super) fn new(inject: Action<Op>, heal: Vec<Action<Op>>) -> Self {
+        Self { inject: vec![inject], heal }
+    }
+
+    /// Returns a fault that needs no healing.
+    pub(super) fn one_shot(inject: Action<Op>) -> Self {
+        Self::new(inject, Vec::new())
+    }
+}
+
+/// Picks the targets and amounts of a fault.
+pub(super) struct FaultGenerator<'a> {
+    pub(super) params: &'a Shape,
+    pub(super) rng: &'a mut RngStream,
+}
+
+impl FaultGenerator<'_> {
+    pub(super) fn generate(&mut self, kind: Kind) -> Fault {
+        match kind {
+            Kind::Cut => self.cut(),
+            Kind::Partition | Kind::PartitionOneWay if self.params.server_count < 2 => Fault::default(),
+            Kind::Partition => Fault::new(Action::Partition { groups: self.pick_groups() }, vec![Action::HealAll]),
+            Kind::PartitionOneWay => {
+                Fault::new(Action::PartitionOneWay { groups: self.pick_groups() }, vec![Action::HealAll])
+            }
+            Kind::Isolate => Fault::new(Action::Isolate(self.pick_target()), vec![Action::HealAll]),
+            Kind::Crash => {
+                let target = self.pick_target();
+                Fault::new(Action::Crash(target.clone()), self.heal_target(&target, Action::Restart))
+            }
+            Kind::Torn => {
+                let target = self.pick_target();
+                let kept_writes = u32::try_from(self.rng.below(4)).unwrap_or(0);
+                Fault::new(
+                    Action::CrashTorn { who: target.clone(), kept: kept_writes },
+                    self.heal_target(&target, Action::Restart),
+                )
+            }
+            Kind::Pause => {
+                let target = self.pick_target();
+                Fault::new(Action::Pause(target.clone()), self.heal_target(&target, Action::Resume))
+            }
+            Kind::Slow => {
+                let target = self.pick_target();
+                let ms_per_input = u16::try_from(self.rng.in_range(1, 100)).unwrap_or(1);
+                let heal_actions = self.heal_target(&target, |target| Action::Slow { who: target, times: 0 });
+                Fault::new(Action::Slow { who: target, times: ms_per_input }, heal_actions)
+            }
+            // Two clocks can drift in opposite directions, so each gets half of the bound.
+            Kind::Drift => self.drift(u64::from(self.params.drift_bound_ppm / 2)),
+            Kind::WildDrift => self.drift(WILD_DRIFT_PPM),
+            Kind::Step => {
+                let us = i64::try_from(self.rng.in_range(1, 10_000_000)).unwrap_or(1);
+                let us = if self.rng.one_in(2) { us } else { -us };
+                Fault::one_shot(Action::SetClock { who: self.pick_target(), change: ClockChange::Step(us) })
+            }
+            Kind::Shape => self.shape_links(),
+            Kind::Drop => Fault::one_shot(Action::DropMessage(self.pick_message())),
+            Kind::Delay => {
+                let delay = self.rng.fault_duration();
+                Fault::one_shot(Action::DelayMessage { pick: self.pick_message(), by: delay })
+            }
+            Kind::Duplicate => Fault::one_shot(Action::DuplicateMessage(self.pick_message())),
+            Kind::Expire if self.params.timers.is_empty() => Fault::default(),
+            Kind::Expire => {
+                let timer = self.rng.one_of(self.params.timers).to_owned();
+                Fault::one_shot(Action::Expire { who: Target::Process(self.pick_server()), timer })
+            }
+            Kind::Request => self.request(),
+            Kind::Transfer => {
+                let to = self.pick_server();
+                self.admin(Admin::TransferLeader(to))
+            }
+            Kind::Members => self.change_members(),
+            Kind::Compact if !self.params.accepts_admin => Fault::default(),
+            Kind::Compact => {
+                let to = Target::Process(self.pick_server());
+                Fault::one_shot(Action::Request { to, op: Op::Admin(Admin::CompactLog) })
+            }
+            Kind::Wipe => {
+                let target = Target::Process(self.pick_server());
+                Fault {
+                    inject: vec![Action::Crash(target.clone()), Action::Wipe(target.clone())],
+                    heal: vec![Action::Restart(target)],
+                }
+            }
+            Kind::Lie => {
+                let target = Target::Process(self.pick_server());
+                let heal = Action::SetFsync { who: target.clone(), lies: false };
+                Fault::new(Action::SetFsync { who: target, lies: true }, vec![heal])
+            }
+        }
+    }
+
+    fn pick_server(&mut self) -> ProcessId {
+        ProcessId(u8::try_from(self.rng.below(u64::from(self.params.server_count))).unwrap_or(0))
+    }
+
+    /// Picks the current leader one time in three, and otherwise a fixed server.
+    fn pick_target(&mut self) -> Target {
+        match self.params.leader_role {
+            Some(role) if self.rng.one_in(3) => Target::Role { role: role.to_owned(), nth: 0 },
+            _ => Target::Process(self.pick_server()),
+        }
+    }
+
+    /// Returns the actions that heal `target`. A role is resolved only during the run, so in that case every server
+    /// gets one, and the healthy servers refuse it.
+    fn heal_target(&self, target: &Target, heal: impl Fn(Target) -> Action<Op>) -> Vec<Action<Op>> {
+        match target {
+            Target::Process(_) => vec![heal(target.clone())],
+            Target::Role { .. } => (0..self.params.server_count).map(|id| heal(ProcessId(id).into())).collect(),
+        }
+    }
+
+    /// Picks two servers. Returns `None` if they have no link.
+    fn pick_link(&mut self) -> Option<(ProcessId, ProcessId)> {
+        let other_count = self.params.server_count.checked_sub(1).filter(|other_count| *other_count > 0)?;
+        let first = self.pick_server();
+        let offset = u8::try_from(self.rng.in_range(1, u64::from(other_count))).unwrap_or(1);
+        let second = ProcessId((first.0 + offset) % self.params.server_count);
+        let are_linked = !self.params.unlinked_servers.contains(&(first.min(second), first.max(second)));
+        are_linked.then_some((first, second))
+    }
+
+    fn cut(&mut self) -> Fault {
+        let Some((from, to)) = self.pick_link() else { return Fault::default() };
+        let (from, to) = (Target::Process(from), Target::Process(to));
+        let both_ways = self.rng.one_in(2);
+        let heal = Action::Heal { from: from.clone(), to: to.clone(), both: both_ways };
+        Fault::new(Action::Cut { from, to, both: both_ways }, vec![heal])
+    }
+
+    /// Splits the servers into two groups or, one time in four, up to three. No group is empty.
+    fn pick_groups(&mut self) -> Vec<Vec<Target>> {
+        let count = if self.rng.one_in(4) { 3 } else { 2 };
+        let mut groups: Vec<Vec<Target>> = vec![Vec::new(); count];
+        for id in 0..self.params.server_count {
+            let index = self.rng.below(count as u64);
+            groups[usize::try_from(index).unwrap_or(0)].push(ProcessId(id).into());
+        }
+        groups.retain(|group| !group.is_empty());
+        if let [only] = groups.as_mut_slice()
+            && let Some(member) = only.pop()
+        {
+            groups.push(vec![member]);
+        }
+        groups
+    }
+
+    fn drift(&mut self, max_ppm: u64) -> Fault {
+        let ppm = i32::try_from(self.rng.in_range(0, max_ppm)).unwrap_or(0);
+        let change = ClockChange::Drift(if self.rng.one_in(2) { ppm } else { -ppm });
+        let target = Target::Process(self.pick_server());
+        let heal = Action::SetClock { who: target.clone(), change: ClockChange::Drift(0) };
+        Fault::new(Action::SetClock { who: target, change }, vec![heal])
+    }
+
+    fn shape_links(&mut self) -> Fault {
+        let rng = &mut *self.rng;
+        let latency = match rng.below(4) {
+            0 => Some(Latency::LongTail {
+                usual: Span(rng.in_range(1_000, 20_000)),
+                most: Span(rng.in_range(100_000, 2_000_000)),
+            }),
+            1 => Some(Latency::Uniform(Span(rng.in_range(500, 5_000)), Span(rng.in_range(5_000, 400_000)))),
+            _ => None,
+        };
+        let mut fault_rate = || rng.one_in(2).then(|| rng.fault_rate());
+        let (loss, duplication, reordering) = (fault_rate(), fault_rate(), fault_rate());
+        let change = Change { latency, loss, duplication, reordering };
+        if change == Change::default() {
+            return Fault::default();
+        }
+        let (from, to) = match self.rng.below(3) {
+            0 => (None, None),
+            1 => (Some(Target::Process(self.pick_server())), None),
+            _ => self.pick_link().map_or((None, None), |(from, to)| (Some(from.into()), Some(to.into()))),
+        };
+        let both_ways = self.rng.one_in(2);
+        let set_override = |change| Action::Shape { from: from.clone(), to: to.clone(), both: both_ways, change };
+        Fault::new(set_override(Some(change)), vec![set_override(None)])
+    }
+
+    fn pick_message(&mut self) -> Pick {
+        let pick_end = |generator: &mut Self| generator.rng.one_in(2).then(|| Target::Process(generator.pick_server()));
+        let (from, to) = (pick_end(self), pick_end(self));
+        // No server sends to itself, so constrain at most one end.
+        let to = to.filter(|_| from.is_none());
+        Pick::Fitting { kind: None, from, to, nth: u8::try_from(self.rng.below(8)).unwrap_or(0) }
+    }
+
+    fn request(&mut self) -> Fault {
+        let Some(last) = self.params.client_count.checked_sub(1) else { return Fault::default() };
+        let client = self.params.server_count + u8::try_from(self.rng.in_range(0, u64::from(last))).unwrap_or(0);
+        let key = self.rng.one_of(&KEYS).to_owned();
+        // A unique value shows which write a read observed.
+        let value = format!("h{}", self.rng.stream());
+        let op = match self.rng.below(8) {
+            0 | 1 => Op::Put { key, value },
+            2 | 3 => Op::Get { key },
+            4 => Op::Read { key, mode: self.rng.one_of(&[ReadMode::Log, ReadMode::Index, ReadMode::Local]) },
+            5 => Op::Append { key, value },
+            6 => Op::Cas { key, expected: None, value },
+            _ => Op::Delete { key },
+        };
+        Fault::one_shot(Action::Request { to: ProcessId(client).into(), op })
+    }
+
+    /// Sends an admin command to the current leader.
+    fn admin(&self, admin: Admin) -> Fault {
+        let Some(role) = self.params.leader_role.filter(|_| self.params.accepts_admin) else { return Fault::default() };
+        let leader = Target::Role { role: role.to_owned(), nth: 0 };
+        Fault::one_shot(Action::Request { to: leader, op: Op::Admin(admin) })
+    }
+
+    fn change_members(&mut self) -> Fault {
+        let Some(membership_changes) = self.params.membership_changes else { return Fault::default() };
+        let server = self.pick_server();
+        let admin = match (membership_changes, self.rng.below(4)) {
+            (_, 0) => Admin::AddLearner(server),
+            (MembershipAlgorithm::OneByOne, 1) => Admin::Remove(server),
+            (MembershipAlgorithm::OneByOne, _) => Admin::AddVoter(server),
+            (MembershipAlgorithm::Joint, _) => {
+                let ids = (0..self.params.server_count).map(ProcessId);
+                let mut voters: Vec<ProcessId> = ids.filter(|_| !self.rng.one_in(3)).collect();
+                if voters.is_empty() {
+                    voters.push(server);
+                }
+                Admin::Reconfigure(voters)
+            }
+        };
+        self.admin(admin)
+    }
+}
+
+/// Returns the actions that heal every possible fault of these kinds.
+pub(super) fn heal_all(params: &Shape, used_kinds: &[Kind]) -> Vec<Action<Op>> {
+    let on_all_servers =
+        |heal: fn(Target) -> Action<Op>| (0..params.server_count).map(|id| heal(ProcessId(id).into())).collect();
+    // The keys deduplicate and order the actions, so that a server restarts with a healed network and a working disk.
+    let heal_actions = used_kinds.iter().filter_map(|kind| match kind {
+        Kind::Cut | Kind::Partition | Kind::PartitionOneWay | Kind::Isolate => Some((0, vec![Action::HealAll])),
+        Kind::Shape => Some((1, vec![Action::Shape { from: None, to: None, both: false, change: None }])),
+        Kind::Lie => Some((2, on_all_servers(|target| Action::SetFsync { who: target, lies: false }))),
+        Kind::Crash | Kind::Torn | Kind::Wipe => Some((3, on_all_servers(Action::Restart))),
+        Kind::Pause => Some((4, on_all_servers(Action::Resume))),
+        Kind::Slow => Some((5, on_all_servers(|target| Action::Slow { who: target, times: 0 }))),
+        Kind::Drift | Kind::WildDrift => {
+            Some((6, on_all_servers(|target| Action::SetClock { who: target, change: ClockChange::Drift(0) })))
+        }
+        Kind::Step | Kind::Drop | Kind::Delay | Kind::Duplicate | Kind::Expire => None,
+        Kind::Request | Kind::Transfer | Kind::Members | Kind::Compact => None,
+    });
+    heal_actions.collect::<BTreeMap<u8, Vec<Action<Op>>>>().into_values().flatten().collect()
+}
