@@ -47,7 +47,7 @@ pub fn reach(run: &mut Run, at: Time) -> Result<(), String> {
 
 /// Counts a run's events by binary search, which works because event ids have no gaps.
 pub(crate) fn event_count(run: &Run) -> u32 {
-    let (mut low, mut high) = (0, sim::world::EVENTS_MAX.saturating_mul(2));
+    let (mut low, mut high) = (0, sim::limits::EVENTS_MAX.saturating_mul(2));
     while low < high {
         let middle = low.midpoint(high);
         if run.event(EventId(middle)).is_some() { low = middle + 1 } else { high = middle }

@@ -1,4 +1,4 @@
-//! Actions: the only way in which anything from outside enters a run. They are recorded with their time.
+//! Faults, their healing, and client requests: the only inputs that a run takes from outside.
 
 use serde::{Deserialize, Serialize};
 
@@ -6,155 +6,67 @@ use crate::id::{MsgId, ProcessId};
 use crate::network::Change;
 use crate::time::{Span, Time};
 
-/// Who acted.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
-pub enum By {
-    /// The scenario's own script.
-    Lesson,
-    /// The person at the lab.
-    Reader,
-}
-
-/// Whom an action means: a process by name, or by the part that it plays at that moment.
-#[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
-pub enum Target {
-    /// This process.
-    Process(ProcessId),
-    /// The `nth` process (from 0, in the order of ids) that plays this role when the action happens.
-    /// The protocol says what its roles are ([`crate::Protocol::find`]).
-    Role {
-        /// The protocol's word, such as `leader`.
-        role: String,
-        /// Which of them, from 0.
-        nth: u8,
-    },
-}
-
-impl From<ProcessId> for Target {
-    fn from(id: ProcessId) -> Self {
-        Self::Process(id)
-    }
-}
-
-/// Something done to the run from outside. `Op` is what the protocol's clients can be asked.
+/// An intervention in a run. `Op` is the protocol's type of request.
 ///
 /// Share links number the variants in order, so a new one goes last.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
 pub enum Action<Op> {
-    /// Cut every link between processes of different groups, in both directions, as one cut.
-    /// A process in no group keeps its links.
-    Partition {
-        /// The sides of the cut; at least two.
-        groups: Vec<Vec<Target>>,
-    },
-    /// Cut this process off from all others.
+    /// Cuts every link between two or more groups, in both directions. Processes in no group keep their links.
+    Partition { groups: Vec<Vec<Target>> },
+    /// Cuts all links of a process.
     Isolate(Target),
-    /// Cut one link; only the direction `from` to `to` if `both` is false.
-    Cut {
-        /// One end: the sender, if only one direction is cut.
-        from: Target,
-        /// The other end.
-        to: Target,
-        /// Whether the way back is cut too.
-        both: bool,
-    },
-    /// Mend one link; only the direction `from` to `to` if `both` is false.
-    Heal {
-        /// One end.
-        from: Target,
-        /// The other end.
-        to: Target,
-        /// Whether the way back is mended too.
-        both: bool,
-    },
-    /// Mend every link.
+    /// Cuts one link. Messages in flight on it are dropped.
+    Cut { from: Target, to: Target, both: bool },
+    /// Restores one cut link.
+    Heal { from: Target, to: Target, both: bool },
+    /// Restores every cut link.
     HealAll,
-    /// Stop a process: what it fsynced stays, the rest of its disk and all its memory is lost.
+    /// Stops a process. It loses its memory, its timers and any writes that it hasn't fsynced.
     Crash(Target),
-    /// Start a crashed process again from its disk.
+    /// Boots a crashed process from its disk.
     Restart(Target),
-    /// Ask a process (usually a client) to do something.
-    Request {
-        /// Who is asked.
-        to: Target,
-        /// What it is asked for.
-        op: Op,
-    },
-    /// Cut every link from a process of one group to a process of a later group; the ways back stay whole.
-    PartitionOneWay {
-        /// The sides of the cut; at least two.
-        groups: Vec<Vec<Target>>,
-    },
-    /// Change how links treat what is sent over them from now on: traffic shaping.
+    /// Submits an operation to a process, usually a client.
+    Request { to: Target, op: Op },
+    /// An asymmetric partition: cuts the links from each group to the later groups, but not those back.
+    PartitionOneWay { groups: Vec<Vec<Target>> },
+    /// Traffic shaping: changes the quality of links for messages sent from now on.
     Shape {
-        /// The sender, or everybody.
+        /// `None` matches every sender.
         from: Option<Target>,
-        /// The receiver, or everybody.
+        /// `None` matches every receiver.
         to: Option<Target>,
-        /// Whether the ways back are shaped too.
         both: bool,
-        /// What changes; `None` for all as the scenario has it.
+        /// `None` restores the scenario's settings.
         change: Option<Change>,
     },
-    /// Lose one message that is on its way.
+    /// Drops one message in flight.
     DropMessage(Pick),
-    /// Let one message that is on its way arrive later.
-    DelayMessage {
-        /// Which.
-        pick: Pick,
-        /// How much later than it would.
-        by: Span,
-    },
-    /// Let one message that is on its way arrive once more, after a latency of its own, drawn at this moment.
+    /// Postpones the arrival of one message in flight.
+    DelayMessage { pick: Pick, by: Span },
+    /// Sends a copy of one message in flight, with a newly drawn latency.
     DuplicateMessage(Pick),
-    /// Stop a process in the middle of writing: the first `kept` of its writes that were not fsynced are on its
-    /// disk all the same, the rest is lost.
-    CrashTorn {
-        /// Who.
-        who: Target,
-        /// How many of these writes stay, oldest first.
-        kept: u32,
-    },
-    /// Empty the disk of a process that is down.
+    /// Crashes a process mid-write, so that the oldest `kept_writes` of its unsynced writes reach the disk.
+    CrashTorn { who: Target, kept: u32 },
+    /// Erases the disk of a crashed process.
     Wipe(Target),
-    /// From now on a process's fsync does nothing and says that it did (`lies`), or works again. A restart keeps that.
-    SetFsync {
-        /// Whose.
-        who: Target,
-        /// Whether it lies.
-        lies: bool,
-    },
-    /// Stall a process, as a long garbage collection does: it keeps its memory, and takes no step. What arrives
-    /// waits for it, and its timers run out late. A crash ends the stall, and loses what waited.
+    /// Makes fsync report success without persisting anything, or makes it work again. The setting survives restarts.
+    SetFsync { who: Target, lies: bool },
+    /// Suspends a process, like a long garbage collection. Messages, requests and expired timers wait in its inbox. A
+    /// crash ends the pause and drops the inbox.
     Pause(Target),
-    /// Let a stalled process go on: it takes what has waited for it, in order.
+    /// Ends a pause. The process handles its inbox in order.
     Resume(Target),
-    /// Make a process slow: it handles one input at a time, and each takes `times` × [`crate::world::WORK`].
-    /// 0 for as fast as at first. Work that it is at begins anew at the new speed. A restart keeps that.
-    Slow {
-        /// Who.
-        who: Target,
-        /// The time for each input. `WORK` is 1 ms, so this counts milliseconds.
-        times: u16,
-    },
-    /// Change a process's clock.
-    SetClock {
-        /// Whose.
-        who: Target,
-        /// How.
-        change: ClockChange,
-    },
-    /// Let a timer of a process run out now.
-    Expire {
-        /// Whose.
-        who: Target,
-        /// The protocol's word for the timer ([`crate::Protocol::timer_named`]).
-        timer: String,
-    },
+    /// Makes a process take time for each input; 0 restores full speed. An input in progress starts over at the new
+    /// speed. The setting survives restarts.
+    Slow { who: Target, times: u16 },
+    /// Makes a process's clock jump or drift.
+    SetClock { who: Target, change: ClockChange },
+    /// Fires a pending timer now. `timer` is its name in [`crate::Protocol::TIMERS`].
+    Expire { who: Target, timer: String },
 }
 
 impl<Op> Action<Op> {
-    /// Whether it is a fault, as opposed to a repair or a request.
+    /// Whether this injects a fault, as opposed to healing one or making a request.
     pub fn does_harm(&self) -> bool {
         match self {
             Self::Partition { .. }
@@ -170,39 +82,50 @@ impl<Op> Action<Op> {
             | Self::Pause(_)
             | Self::Expire { .. } => true,
             Self::Shape { change, .. } => change.is_some(),
-            Self::SetFsync { lies, .. } => *lies,
-            Self::Slow { times, .. } => *times > 0,
+            Self::SetFsync { lies: is_lying, .. } => *is_lying,
+            Self::Slow { times: ms_per_input, .. } => *ms_per_input > 0,
             Self::SetClock { change, .. } => *change != ClockChange::Drift(0),
             Self::Heal { .. } | Self::HealAll | Self::Restart(_) | Self::Resume(_) | Self::Request { .. } => false,
         }
     }
 
-    /// Whether nothing of it is left to repair after the `later` actions. A fault that names a role has to be repaired
-    /// on all `servers`, because any of them may have had that role.
-    pub fn is_repaired_by(&self, later: &[Scheduled<Op>], servers: u8) -> bool
+    /// Whether no lasting fault remains from this action after the `later` ones.
+    ///
+    /// A fault that targets a role must be healed on every server, because any of them may have had that role.
+    pub fn is_repaired_by(&self, later: &[Scheduled<Op>], server_count: u8) -> bool
     where
         Op: PartialEq,
     {
-        let done = |repair: Self| later.iter().any(|scheduled| scheduled.action == repair);
-        let each = |who: &Target, repair: fn(Target) -> Self| match who {
-            Target::Process(_) => done(repair(who.clone())),
-            Target::Role { .. } => (0..servers).all(|id| done(repair(ProcessId(id).into()))),
+        let occurs = |undo: Self| later.iter().any(|scheduled| scheduled.action == undo);
+        let is_undone_on = |target: &Target, undo: fn(Target) -> Self| match target {
+            Target::Process(_) => occurs(undo(target.clone())),
+            Target::Role { .. } => (0..server_count).all(|id| occurs(undo(ProcessId(id).into()))),
         };
         match self {
-            Self::Partition { .. } | Self::PartitionOneWay { .. } | Self::Isolate(_) => done(Self::HealAll),
-            Self::Cut { from, to, both } => {
-                let healed = |both| done(Self::Heal { from: from.clone(), to: to.clone(), both });
-                done(Self::HealAll) || healed(*both) || healed(true)
+            Self::Partition { .. } | Self::PartitionOneWay { .. } | Self::Isolate(_) => occurs(Self::HealAll),
+            Self::Cut { from, to, both: both_ways } => {
+                let is_healed = |both_ways| occurs(Self::Heal { from: from.clone(), to: to.clone(), both: both_ways });
+                occurs(Self::HealAll) || is_healed(*both_ways) || is_healed(true)
             }
-            Self::Crash(who) | Self::CrashTorn { who, .. } | Self::Wipe(who) => each(who, Self::Restart),
-            Self::SetFsync { who, lies } => !lies || each(who, |who| Self::SetFsync { who, lies: false }),
-            Self::Pause(who) => each(who, Self::Resume),
-            Self::Slow { who, times } => *times == 0 || each(who, |who| Self::Slow { who, times: 0 }),
+            Self::Crash(target) | Self::CrashTorn { who: target, .. } | Self::Wipe(target) => {
+                is_undone_on(target, Self::Restart)
+            }
+            Self::SetFsync { who: target, lies: is_lying } => {
+                !is_lying || is_undone_on(target, |target| Self::SetFsync { who: target, lies: false })
+            }
+            Self::Pause(target) => is_undone_on(target, Self::Resume),
+            Self::Slow { who: target, times: ms_per_input } => {
+                *ms_per_input == 0 || is_undone_on(target, |target| Self::Slow { who: target, times: 0 })
+            }
             Self::SetClock { change: ClockChange::Drift(0) | ClockChange::Step(_), .. } => true,
-            Self::SetClock { who, .. } => each(who, |who| Self::SetClock { who, change: ClockChange::Drift(0) }),
-            Self::Shape { from, to, both, change: Some(_) } => {
-                let undone = |from, to, both| done(Self::Shape { from, to, both, change: None });
-                undone(None, None, false) || undone(None, None, true) || undone(from.clone(), to.clone(), *both)
+            Self::SetClock { who: target, .. } => {
+                is_undone_on(target, |target| Self::SetClock { who: target, change: ClockChange::Drift(0) })
+            }
+            Self::Shape { from, to, both: both_ways, change: Some(_) } => {
+                let is_reset = |from, to, both_ways| occurs(Self::Shape { from, to, both: both_ways, change: None });
+                is_reset(None, None, false)
+                    || is_reset(None, None, true)
+                    || is_reset(from.clone(), to.clone(), *both_ways)
             }
             Self::Heal { .. } | Self::HealAll | Self::Restart(_) | Self::Resume(_) | Self::Request { .. } => true,
             Self::DropMessage(_) | Self::DelayMessage { .. } | Self::DuplicateMessage(_) => true,
@@ -210,28 +133,28 @@ impl<Op> Action<Op> {
         }
     }
 
-    /// What it acts on. Processes named inside a request's `Op` are not included.
+    /// Returns the processes, links or message affected. Processes named inside a request's `Op` are not included.
     pub fn targets(&self) -> Targets<'_> {
         match self {
             Self::Partition { groups } | Self::PartitionOneWay { groups } => Targets::Sides(groups),
             Self::Cut { from, to, .. } | Self::Heal { from, to, .. } => Targets::Links(Some(from), Some(to)),
             Self::Shape { from, to, .. } => Targets::Links(from.as_ref(), to.as_ref()),
             Self::HealAll => Targets::Links(None, None),
-            Self::DropMessage(pick) | Self::DelayMessage { pick, .. } | Self::DuplicateMessage(pick) => {
-                Targets::Message(pick)
-            }
-            Self::Isolate(who)
-            | Self::Crash(who)
-            | Self::Restart(who)
-            | Self::CrashTorn { who, .. }
-            | Self::Wipe(who)
-            | Self::SetFsync { who, .. }
-            | Self::Pause(who)
-            | Self::Resume(who)
-            | Self::Slow { who, .. }
-            | Self::SetClock { who, .. }
-            | Self::Expire { who, .. }
-            | Self::Request { to: who, .. } => Targets::Process(who),
+            Self::DropMessage(selector)
+            | Self::DelayMessage { pick: selector, .. }
+            | Self::DuplicateMessage(selector) => Targets::Message(selector),
+            Self::Isolate(target)
+            | Self::Crash(target)
+            | Self::Restart(target)
+            | Self::CrashTorn { who: target, .. }
+            | Self::Wipe(target)
+            | Self::SetFsync { who: target, .. }
+            | Self::Pause(target)
+            | Self::Resume(target)
+            | Self::Slow { who: target, .. }
+            | Self::SetClock { who: target, .. }
+            | Self::Expire { who: target, .. }
+            | Self::Request { to: target, .. } => Targets::Process(target),
         }
     }
 
@@ -259,74 +182,104 @@ impl<Op> Action<Op> {
             }
             Self::HealAll | Self::DropMessage(_) | Self::DelayMessage { .. } | Self::DuplicateMessage(_) => {}
             Self::Request { to, op } => (*to, *op) = (map(to)?, map_op(op)?),
-            Self::Isolate(who)
-            | Self::Crash(who)
-            | Self::Restart(who)
-            | Self::CrashTorn { who, .. }
-            | Self::Wipe(who)
-            | Self::SetFsync { who, .. }
-            | Self::Pause(who)
-            | Self::Resume(who)
-            | Self::Slow { who, .. }
-            | Self::SetClock { who, .. }
-            | Self::Expire { who, .. } => *who = map(who)?,
+            Self::Isolate(target)
+            | Self::Crash(target)
+            | Self::Restart(target)
+            | Self::CrashTorn { who: target, .. }
+            | Self::Wipe(target)
+            | Self::SetFsync { who: target, .. }
+            | Self::Pause(target)
+            | Self::Resume(target)
+            | Self::Slow { who: target, .. }
+            | Self::SetClock { who: target, .. }
+            | Self::Expire { who: target, .. } => *target = map(target)?,
         }
         Some(self)
     }
 }
 
-/// What an action acts on.
+/// Selects a process, by id or by the role that it has when the action is applied.
+#[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
+pub enum Target {
+    Process(ProcessId),
+    /// Resolved by [`crate::Protocol::find_by_role`].
+    Role {
+        /// A role that the protocol defines, such as `leader`.
+        role: String,
+        /// The position among the processes with that role, from 0 in id order.
+        nth: u8,
+    },
+}
+
+impl From<ProcessId> for Target {
+    fn from(id: ProcessId) -> Self {
+        Self::Process(id)
+    }
+}
+
+/// The part of the system that an action affects.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Targets<'a> {
-    /// One process.
     Process(&'a Target),
     /// Links, by sender and receiver; `None` matches any process.
     Links(Option<&'a Target>, Option<&'a Target>),
     /// The sides of a partition.
     Sides(&'a [Vec<Target>]),
-    /// A message in flight.
     Message(&'a Pick),
 }
 
-/// A message that is on its way.
+/// Selects one message in flight.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
 pub enum Pick {
-    /// This one.
     Id(MsgId),
-    /// Of those that fit, the `nth` (from 0) in the order of sending.
+    /// Selects by attributes, where `None` matches anything.
     Fitting {
-        /// The protocol's word for its kind ([`crate::Protocol::kind`]), or any.
+        /// A name returned by [`crate::Protocol::message_kind`].
         kind: Option<String>,
-        /// Its sender, or anybody.
         from: Option<Target>,
-        /// Its receiver, or anybody.
         to: Option<Target>,
-        /// Which of them, from 0.
+        /// The position among the matches, from 0 in sending order.
         nth: u8,
     },
 }
 
-/// A change of a process's clock.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
 pub enum ClockChange {
-    /// Its time of day jumps by so many µs, ahead or back. Timers, which measure spans, do not notice.
+    /// Makes the wall clock jump by this many µs. Timers use the monotonic clock, so they are unaffected.
     Step(i64),
-    /// From now on it gains so many µs a second (loses, if negative): parts per million. Timers notice.
+    /// Makes both clocks run fast (or, if negative, slow) by this many parts per million. Timers are affected.
     Drift(i32),
 }
 
-/// An action with its time and its author.
+/// One entry in a run's script.
 ///
-/// What the lesson does at a moment happens before anything else of that moment. What the reader does
-/// happens after everything else of it, because the reader has seen it. So a run's script in order of
-/// (time, author) says without doubt what happened when, and a reader's actions can be moved into
-/// another run's script and mean the same there.
+/// Within an instant, the lesson's actions come first, then messages and timers, and then the reader's actions, because
+/// the reader reacts to what is already on screen. So sorting by `(at, by)` gives an unambiguous order, and a reader's
+/// actions mean the same when they are copied into another script.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
 pub struct Scheduled<Op> {
-    /// When.
     pub at: Time,
-    /// Who.
     pub by: By,
-    /// What.
     pub action: Action<Op>,
+}
+
+/// The source of an action.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
+pub enum By {
+    /// The scenario's script.
+    Lesson,
+    /// The person using the lab.
+    Reader,
+}
+
+/// Sorts a script stably by time, with the lesson's actions before the reader's.
+///
+/// This is an insertion sort, because scripts are short and mostly sorted, and the standard sort adds 6 KB of WASM.
+pub(crate) fn sort_script<Op>(script: Vec<Scheduled<Op>>) -> Vec<Scheduled<Op>> {
+    let mut sorted: Vec<Scheduled<Op>> = Vec::with_capacity(script.len());
+    for next in script {
+        let index = sorted.partition_point(|other| (other.at, other.by) <= (next.at, next.by));
+        sorted.insert(index, next);
+    }
+    sorted
 }

@@ -1,126 +1,121 @@
-//! What could have had a part in an event, and what an event could have had a part in: happens-before (Lamport 1978,
-//! "Time, Clocks, and the Ordering of Events in a Distributed System").
+//! The happens-before relation (Lamport 1978, "Time, Clocks, and the Ordering of Events in a Distributed System").
 //!
-//! One event happened before another if a chain of these edges leads from the first to the second:
-//! - **The order within a process.** Of two events at one process the earlier comes first. Steps, what they do, and
-//!   what is done to a process (a crash, a pause, a change of its clock) are events at it. What the network does to a
-//!   message is not, even if the trace notes it at an end of the link, nor are messages that only wait, nor breaches:
-//!   the process does not notice them.
-//! - **The order within a message.** It is sent or duplicated, perhaps delayed, perhaps made to wait, and then
-//!   delivered or lost, in this order. A copy comes after the sending of the original.
-//! - **Cause.** An event comes after the event that caused it. This adds what no process carries: a loss comes after
-//!   the cut or the crash that made it.
+//! One event happens before another if a chain of these edges leads from the first to the second:
 //!
-//! An act from outside comes after nothing but what happened earlier at its own process. A heal has no edge to the
-//! messages that get through because of it: that they were not lost is no event.
+//! - **Process order.** The events of a process are ordered. They include its steps, their effects, and faults such as
+//!   a crash or a pause. They exclude anything that the process can't observe: messages being dropped, duplicated or
+//!   queued, and invariant violations.
+//! - **Message order.** A message is sent, possibly delayed or queued, and then delivered or dropped. A duplicate comes
+//!   after the sending of its original.
+//! - **Cause.** An event comes after its [`Event::cause`]. For example, a drop comes after the cut that caused it.
+//!
+//! An action comes only after the earlier events of the process or message that it affects. Healing a link has no edge
+//! to the messages that then get through, because not being dropped isn't an event.
 
 use crate::event::{Event, EventKind};
 use crate::id::{EventId, MsgId};
 use crate::process::Protocol;
 use crate::trace::Trace;
 
-/// A set of events, as one bit for each event of the trace.
+/// A set of events, stored as one bit per event of the trace.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct EventSet {
-    bits: Bits,
+    bits: BitSet,
 }
 
 impl EventSet {
-    /// Whether an event is in the set.
     pub fn contains(&self, id: EventId) -> bool {
-        self.bits.has(id.0)
+        self.bits.contains(id.0)
     }
 
-    /// How many events are in the set.
     pub fn len(&self) -> usize {
         self.bits.words.iter().map(|word| word.count_ones() as usize).sum()
     }
 
-    /// Whether no event is in the set.
     pub fn is_empty(&self) -> bool {
         self.bits.words.iter().all(|&word| word == 0)
     }
 
-    /// The events of the set, in order.
+    /// Iterates in trace order.
     pub fn iter(&self) -> impl Iterator<Item = EventId> {
         let words = (0_u32..).zip(&self.bits.words);
-        words.flat_map(|(place, &word)| {
-            (0..64).filter(move |bit| word >> bit & 1 == 1).map(move |bit| EventId(place * 64 + bit))
+        words.flat_map(|(word_index, &word)| {
+            (0..64).filter(move |bit| word >> bit & 1 == 1).map(move |bit| EventId(word_index * 64 + bit))
         })
     }
 }
 
 impl<P: Protocol> Trace<P> {
-    /// All events that happened before this one. Takes time in proportion to the events up to it.
+    /// Returns all events that happen before `id`, in one backward scan of the trace.
     pub fn past(&self, id: EventId) -> EventSet {
         let mut past = EventSet::default();
         let Some(last) = self.get(id) else { return past };
-        let mut touched = Touched::default();
-        touched.add(last);
+        let mut reached = Reached::default();
+        reached.insert(last);
         for event in self.first(id.0 as usize).rev() {
-            if touched.touches(event) || touched.needs.has(event.id.0) {
-                past.bits.add(event.id.0);
-                touched.add(event);
+            if reached.includes(event) || reached.predecessors.contains(event.id.0) {
+                past.bits.insert(event.id.0);
+                reached.insert(event);
             }
         }
         past
     }
 
-    /// All events that this one happened before. Takes time in proportion to the events after it.
+    /// Returns all events that `id` happens before, in one forward scan of the trace.
     pub fn future(&self, id: EventId) -> EventSet {
         let mut future = EventSet::default();
         let Some(first) = self.get(id) else { return future };
-        let mut touched = Touched::default();
-        touched.add(first);
+        let mut reached = Reached::default();
+        reached.insert(first);
         for event in self.after(id) {
-            let needed = needs(event).into_iter().flatten();
-            if touched.touches(event) || needed.into_iter().any(|need| need == id || future.contains(need)) {
-                future.bits.add(event.id.0);
-                touched.add(event);
+            let is_in_future = |other: EventId| other == id || future.contains(other);
+            if reached.includes(event) || predecessors(event).into_iter().flatten().any(is_in_future) {
+                future.bits.insert(event.id.0);
+                reached.insert(event);
             }
         }
         future
     }
 }
 
-/// The processes and messages of which an event is in the set already: all their earlier events (if the set is a
-/// past) or later ones (if it is a future) are in it too.
+/// The processes and messages that a scan has reached. Every further event of theirs is related too.
 #[derive(Default)]
-struct Touched {
-    processes: Bits,
-    messages: Bits,
-    /// The events that those of the set name.
-    needs: Bits,
+struct Reached {
+    processes: BitSet,
+    messages: BitSet,
+    /// The direct predecessors of the events reached so far.
+    predecessors: BitSet,
 }
 
-impl Touched {
-    fn touches<P: Protocol>(&self, event: &Event<P>) -> bool {
-        place(event).is_some_and(|process| self.processes.has(process))
-            || message(event).is_some_and(|message| self.messages.has(message.0))
+impl Reached {
+    fn includes<P: Protocol>(&self, event: &Event<P>) -> bool {
+        observing_process(event).is_some_and(|process| self.processes.contains(process))
+            || message_id(event).is_some_and(|message| self.messages.contains(message.0))
     }
 
-    fn add<P: Protocol>(&mut self, event: &Event<P>) {
-        if let Some(process) = place(event) {
-            self.processes.add(process);
+    fn insert<P: Protocol>(&mut self, event: &Event<P>) {
+        if let Some(process) = observing_process(event) {
+            self.processes.insert(process);
         }
-        if let Some(message) = message(event) {
-            self.messages.add(message.0);
+        if let Some(message) = message_id(event) {
+            self.messages.insert(message.0);
         }
-        needs(event).into_iter().flatten().for_each(|need| self.needs.add(need.0));
+        for predecessor in predecessors(event).into_iter().flatten() {
+            self.predecessors.insert(predecessor.0);
+        }
     }
 }
 
-/// The process in whose order an event stands, if in one's.
-fn place<P: Protocol>(event: &Event<P>) -> Option<u32> {
-    let unnoticed = matches!(
+/// Returns the process whose order includes this event, if any.
+fn observing_process<P: Protocol>(event: &Event<P>) -> Option<u32> {
+    let is_unobservable = matches!(
         event.kind,
         EventKind::Dropped { .. } | EventKind::Duplicated { .. } | EventKind::Waits { .. } | EventKind::Violated(_)
     );
-    event.process.filter(|_| !unnoticed).map(|process| u32::from(process.0))
+    event.process.filter(|_| !is_unobservable).map(|process| u32::from(process.0))
 }
 
-/// The message to which an event happens, if to one.
-fn message<P: Protocol>(event: &Event<P>) -> Option<MsgId> {
+fn message_id<P: Protocol>(event: &Event<P>) -> Option<MsgId> {
     match event.kind {
         EventKind::Sent { id, .. }
         | EventKind::Duplicated { copy: id, .. }
@@ -132,8 +127,8 @@ fn message<P: Protocol>(event: &Event<P>) -> Option<MsgId> {
     }
 }
 
-/// The events that an event names as having happened before it.
-fn needs<P: Protocol>(event: &Event<P>) -> [Option<EventId>; 2] {
+/// Returns the event's cause, and the `Sent` event of its message.
+fn predecessors<P: Protocol>(event: &Event<P>) -> [Option<EventId>; 2] {
     let sent = match event.kind {
         EventKind::Duplicated { sent, .. }
         | EventKind::Delayed { sent, .. }
@@ -145,22 +140,21 @@ fn needs<P: Protocol>(event: &Event<P>) -> [Option<EventId>; 2] {
     [event.cause, sent]
 }
 
-/// A set of small numbers.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-struct Bits {
+struct BitSet {
     words: Vec<u64>,
 }
 
-impl Bits {
-    fn has(&self, number: u32) -> bool {
+impl BitSet {
+    fn contains(&self, number: u32) -> bool {
         self.words.get(number as usize / 64).is_some_and(|word| word >> (number % 64) & 1 == 1)
     }
 
-    fn add(&mut self, number: u32) {
-        let place = number as usize / 64;
-        if place >= self.words.len() {
-            self.words.resize(place + 1, 0);
+    fn insert(&mut self, number: u32) {
+        let word_index = number as usize / 64;
+        if word_index >= self.words.len() {
+            self.words.resize(word_index + 1, 0);
         }
-        self.words[place] |= 1 << (number % 64);
+        self.words[word_index] |= 1 << (number % 64);
     }
 }

@@ -1,15 +1,13 @@
-//! A 64-bit digest that is the same on every platform.
+//! A 64-bit, non-cryptographic hash that is the same on every platform.
 //!
-//! `#[derive(Hash)]` feeds a hasher with integers, so it is the hasher that decides whether the
-//! result depends on the machine. This one takes every integer as one little-endian 64-bit word,
-//! `usize` and `isize` (lengths and discriminants) included. It guards against accidents, not against
-//! forgers.
+//! `#[derive(Hash)]` only feeds integers to a hasher, so portability is up to the hasher. This one widens each integer
+//! to 64 bits, including the `usize` and `isize` of lengths and enum discriminants.
 //!
-//! One trap is left: a slice of `usize` is hashed as raw memory, so hashed types must not hold one.
+//! Hashed types must not contain a slice of `usize`, because the standard library hashes that as raw memory.
 
 use core::hash::Hasher;
 
-/// The hasher. Start from [`Digest::default`].
+/// A portable [`Hasher`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Digest(u64);
 
@@ -20,23 +18,22 @@ impl Default for Digest {
 }
 
 impl Digest {
-    /// Returns the digest of a value.
     pub fn of(value: &impl core::hash::Hash) -> u64 {
         let mut digest = Self::default();
         value.hash(&mut digest);
         digest.finish()
     }
 
-    /// Takes one word in. For a given state two different words never give the same state.
+    /// Mixes one word into the state. From the same state, different words always give different states.
     const fn absorb(&mut self, word: u64) {
-        let h = (self.0 ^ word).wrapping_mul(0x9e37_79b9_7f4a_7c15);
-        self.0 = h ^ (h >> 32);
+        let product = (self.0 ^ word).wrapping_mul(0x9e37_79b9_7f4a_7c15);
+        self.0 = product ^ (product >> 32);
     }
 }
 
 impl Hasher for Digest {
     fn finish(&self) -> u64 {
-        crate::draw::mix(self.0)
+        crate::rng::mix(self.0)
     }
 
     fn write(&mut self, bytes: &[u8]) {
@@ -48,52 +45,52 @@ impl Hasher for Digest {
         self.absorb(bytes.len() as u64);
     }
 
-    fn write_u8(&mut self, n: u8) {
-        self.absorb(u64::from(n));
+    fn write_u8(&mut self, value: u8) {
+        self.absorb(u64::from(value));
     }
 
-    fn write_u16(&mut self, n: u16) {
-        self.absorb(u64::from(n));
+    fn write_u16(&mut self, value: u16) {
+        self.absorb(u64::from(value));
     }
 
-    fn write_u32(&mut self, n: u32) {
-        self.absorb(u64::from(n));
+    fn write_u32(&mut self, value: u32) {
+        self.absorb(u64::from(value));
     }
 
-    fn write_u64(&mut self, n: u64) {
-        self.absorb(n);
+    fn write_u64(&mut self, value: u64) {
+        self.absorb(value);
     }
 
-    fn write_u128(&mut self, n: u128) {
-        self.write(&n.to_le_bytes());
+    fn write_u128(&mut self, value: u128) {
+        self.write(&value.to_le_bytes());
     }
 
-    fn write_usize(&mut self, n: usize) {
-        self.absorb(n as u64);
+    fn write_usize(&mut self, value: usize) {
+        self.absorb(value as u64);
     }
 
-    fn write_i8(&mut self, n: i8) {
-        self.write_i64(i64::from(n));
+    fn write_i8(&mut self, value: i8) {
+        self.write_i64(i64::from(value));
     }
 
-    fn write_i16(&mut self, n: i16) {
-        self.write_i64(i64::from(n));
+    fn write_i16(&mut self, value: i16) {
+        self.write_i64(i64::from(value));
     }
 
-    fn write_i32(&mut self, n: i32) {
-        self.write_i64(i64::from(n));
+    fn write_i32(&mut self, value: i32) {
+        self.write_i64(i64::from(value));
     }
 
-    fn write_i64(&mut self, n: i64) {
-        self.absorb(n.cast_unsigned());
+    fn write_i64(&mut self, value: i64) {
+        self.absorb(value.cast_unsigned());
     }
 
-    fn write_i128(&mut self, n: i128) {
-        self.write_u128(n.cast_unsigned());
+    fn write_i128(&mut self, value: i128) {
+        self.write_u128(value.cast_unsigned());
     }
 
-    fn write_isize(&mut self, n: isize) {
-        self.write_i64(n as i64);
+    fn write_isize(&mut self, value: isize) {
+        self.write_i64(value as i64);
     }
 }
 
@@ -110,8 +107,8 @@ mod tests {
     }
 
     #[test]
-    fn digests_are_what_they_were_when_they_were_written_down() {
-        // If this fails, every recorded trace hash is void.
+    fn digests_match_their_golden_values() {
+        // If these values change, so does every recorded trace hash.
         assert_eq!(
             (digest(0_u8), digest("cutset"), digest(Some(vec![1_u16, 2, 3])), digest((-1_isize, 7_usize))),
             (
@@ -124,8 +121,8 @@ mod tests {
     }
 
     #[test]
-    fn order_length_and_kind_all_count() {
-        let all = [
+    fn order_length_and_variant_all_affect_the_digest() {
+        let digests = [
             digest((1_u8, 2_u8)),
             digest((2_u8, 1_u8)),
             digest("12"),
@@ -133,8 +130,8 @@ mod tests {
             digest(None::<u8>),
             digest(Some(0_u8)),
         ];
-        for (i, a) in all.iter().enumerate() {
-            assert!(!all[..i].contains(a), "{i} collides: {all:?}");
+        for (index, value) in digests.iter().enumerate() {
+            assert!(!digests[..index].contains(value), "{index} collides: {digests:?}");
         }
     }
 }

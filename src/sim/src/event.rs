@@ -1,228 +1,100 @@
-//! What happened: events, each with the event that made it happen.
+//! The events that make up a run's trace.
 
 use core::fmt;
 
 use crate::action::{Action, By, ClockChange};
+use crate::error::Refused;
 use crate::id::{EventId, MsgId, OpId, ProcessId};
+use crate::limits::Limit;
 use crate::network::Change;
 use crate::process::{MsgOf, NoteOf, OpOf, OutcomeOf, Protocol, TimerOf, ViolationOf};
-use crate::refused::Refused;
 use crate::time::Time;
-use crate::world::{EVENTS_MAX, EVENTS_PER_INSTANT_MAX, IN_FLIGHT_MAX};
 
-/// One event of a run.
+/// One entry in a [`Trace`](crate::Trace).
 pub struct Event<P: Protocol> {
-    /// Its number in the trace.
     pub id: EventId,
-    /// When it happened.
     pub at: Time,
-    /// At which process, if at one.
+    /// `None` for events that belong to no single process, such as a partition.
     pub process: Option<ProcessId>,
-    /// The event that made it happen: see [`EventKind`]. `None` for what came from outside.
+    /// The event that directly caused this one. `None` for actions, and for the start or halt of the run.
     pub cause: Option<EventId>,
-    /// What happened.
     pub kind: EventKindOf<P>,
 }
 
-/// What an event is. A step (one input of a process, with all its effects) has one root event:
-/// `Started`, `Restarted`, `Requested`, `Delivered` or `TimerFired`. It is the cause of all that the step does.
+/// The payload of an [`Event`]. Use [`EventKindOf`] to fill in a protocol's types.
+///
+/// In a *step*, a process handles one input. The step's *root* event is `Started`, `Restarted`, `Requested`,
+/// `Delivered` or `TimerFired`, and is the cause of all its effects.
+///
+/// Trace hashes depend on the order of variants and fields, so a new variant goes last.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub enum EventKind<M, T, N, O, R, B> {
-    /// A process came up for the first time.
+pub enum EventKind<Msg, Timer, Note, Op, Outcome, Violation> {
+    /// A process booted at the start of the run.
     Started,
-    /// A process was stopped: its memory, its timers and what it had not fsynced are gone.
-    Crashed {
-        /// Who did it.
-        by: By,
-        /// How many writes that were not fsynced are on its disk all the same.
-        kept: u32,
-    },
-    /// A crashed process was built again from its disk.
-    Restarted {
-        /// Who did it.
-        by: By,
-    },
-    /// Links were cut, in one act.
+    /// A process lost its memory, its timers, and all but the oldest `kept_writes` of its unsynced writes.
+    Crashed { by: By, kept: u32 },
+    /// A crashed process booted from its disk.
+    Restarted { by: By },
+    /// An action cut one or more links.
     Cut {
-        /// Who did it.
         by: By,
-        /// The sides, as meant by the act.
+        /// The groups that the action separated.
         sides: Vec<Vec<ProcessId>>,
-        /// The links that were whole until now, as (sender, receiver).
+        /// The links that weren't cut already, as (sender, receiver).
         links: Vec<(ProcessId, ProcessId)>,
     },
-    /// Links were mended.
-    Healed {
-        /// Who did it.
-        by: By,
-        /// The links that were cut until now, as (sender, receiver).
-        links: Vec<(ProcessId, ProcessId)>,
-    },
-    /// A process was asked for something from outside.
-    Requested {
-        /// Who asked.
-        by: By,
-        /// For what.
-        op: O,
-    },
-    /// A scheduled action could not be done.
-    Refused {
-        /// Whose action it was.
-        by: By,
-        /// The action.
-        action: Box<Action<O>>,
-        /// Why it could not be done.
-        why: Refused,
-    },
-    /// A process sent a message. Caused by the step's root.
-    Sent {
-        /// The message's number.
-        id: MsgId,
-        /// Its receiver.
-        to: ProcessId,
-        /// When it arrives, if nothing happens to it.
-        due: Time,
-        /// What it says.
-        message: M,
-    },
-    /// A message arrived. Caused by its `Sent`, which holds what it says.
-    Delivered {
-        /// The message's number.
-        id: MsgId,
-        /// Its sender.
-        from: ProcessId,
-        /// Its `Sent` event.
-        sent: EventId,
-    },
-    /// A message was lost. Caused by the cut or the crash that lost it, unless [`Loss`] says otherwise.
-    Dropped {
-        /// The message's number.
-        id: MsgId,
-        /// Its sender.
-        from: ProcessId,
-        /// Its receiver.
-        to: ProcessId,
-        /// Its `Sent` event, which holds what it says.
-        sent: EventId,
-        /// Why it was lost.
-        loss: Loss,
-    },
-    /// A timer ran out. Caused by the root of the step that set it.
-    TimerFired {
-        /// Its name.
-        timer: T,
-        /// When it was set.
-        set_at: Time,
-    },
-    /// A process explained itself. Caused by the step's root.
-    Noted(N),
-    /// A client began an operation. Caused by the step's root.
-    Invoked {
-        /// Which.
-        id: OpId,
-        /// What it asks for.
-        op: O,
-    },
-    /// A client's operation ended. Caused by the step's root.
-    Completed {
-        /// Which.
-        id: OpId,
-        /// What it came to.
-        outcome: R,
-    },
-    /// The disk of a process that is down was emptied.
-    Wiped {
-        /// Who did it.
-        by: By,
-    },
-    /// A process's fsync began to lie, or works again.
-    FsyncSet {
-        /// Who did it.
-        by: By,
-        /// Whether it lies now.
-        lies: bool,
-    },
-    /// A process was stalled.
-    Paused {
-        /// Who did it.
-        by: By,
-    },
-    /// A stalled process goes on.
-    Resumed {
-        /// Who did it.
-        by: By,
-    },
-    /// A process was made slow, or fast again.
-    Slowed {
-        /// Who did it.
-        by: By,
-        /// What it needs for one input, in units of [`crate::world::WORK`]; 0 for nothing.
-        times: u16,
-    },
-    /// A process's clock was changed.
-    ClockSet {
-        /// Who did it.
-        by: By,
-        /// How.
-        change: ClockChange,
-    },
-    /// Somebody made a timer run out before its time. The `TimerFired` that it causes follows.
-    Expired {
-        /// Who did it.
-        by: By,
-        /// Which.
-        timer: T,
-    },
-    /// Links treat what is sent over them otherwise from now on.
-    Shaped {
-        /// Who did it.
-        by: By,
-        /// Which links, as (sender, receiver).
-        links: Vec<(ProcessId, ProcessId)>,
-        /// What changed; `None` for all as at first.
-        change: Option<Change>,
-    },
-    /// A message on its way was held up.
-    Delayed {
-        /// Who did it.
-        by: By,
-        /// Which.
-        id: MsgId,
-        /// Its `Sent` event.
-        sent: EventId,
-        /// When it arrives now.
-        due: Time,
-    },
-    /// A message will arrive once more. Caused by its `Sent` if by chance, else by nothing before.
-    Duplicated {
-        /// Who did it; `None` for the network by itself.
-        by: Option<By>,
-        /// Which.
-        id: MsgId,
-        /// The number of the copy.
-        copy: MsgId,
-        /// The `Sent` event of both, which holds what it says.
-        sent: EventId,
-        /// When the copy arrives.
-        due: Time,
-    },
-    /// A message arrived at a process that is stalled or busy, and waits there. Caused by its `Sent`.
-    Waits {
-        /// The message's number.
-        id: MsgId,
-        /// Its sender.
-        from: ProcessId,
-        /// Its `Sent` event.
-        sent: EventId,
-    },
-    /// A rule was broken. Caused by the root of the step after which it was seen.
-    Violated(B),
-    /// The run hit a limit and goes no further.
+    /// These links, as (sender, receiver), were cut and now work again.
+    Healed { by: By, links: Vec<(ProcessId, ProcessId)> },
+    /// An action submitted an operation to a process.
+    Requested { by: By, op: Op },
+    /// A scripted action couldn't be applied.
+    Refused { by: By, action: Box<Action<Op>>, why: Refused },
+    /// A process sent a message, which arrives at `due` unless a fault intervenes. Only this event holds the payload;
+    /// the message's other events point here with their `sent` field.
+    Sent { id: MsgId, to: ProcessId, due: Time, message: Msg },
+    /// A process handled a message. Caused by its `Sent`.
+    Delivered { id: MsgId, from: ProcessId, sent: EventId },
+    /// A message was lost. [`DropReason`] lists the cause in each case.
+    Dropped { id: MsgId, from: ProcessId, to: ProcessId, sent: EventId, loss: Loss },
+    /// A process handled a timer. Caused by the root of the step that set it, or by `Expired`.
+    TimerFired { timer: Timer, set_at: Time },
+    /// A process recorded a decision with [`Context::note`](crate::Context::note).
+    Noted(Note),
+    /// A client began an operation.
+    Invoked { id: OpId, op: Op },
+    /// A client's operation ended.
+    Completed { id: OpId, outcome: Outcome },
+    /// The disk of a crashed process was erased.
+    Wiped { by: By },
+    /// A process's fsync started or stopped lying.
+    FsyncSet { by: By, lies: bool },
+    /// A process was suspended.
+    Paused { by: By },
+    /// A process's pause ended.
+    Resumed { by: By },
+    /// A process was slowed down or, with 0, restored to full speed.
+    Slowed { by: By, times: u16 },
+    /// A process's clock jumped or changed its rate.
+    ClockSet { by: By, change: ClockChange },
+    /// An action made a timer fire early.
+    Expired { by: By, timer: Timer },
+    /// The quality of these links, as (sender, receiver), changed. `None` restored the scenario's settings.
+    Shaped { by: By, links: Vec<(ProcessId, ProcessId)>, change: Option<Change> },
+    /// An action postponed a message's arrival until `due`.
+    Delayed { by: By, id: MsgId, sent: EventId, due: Time },
+    /// Message `id` was duplicated, and the copy arrives at `due`. If the network did that at random, `by` is `None`
+    /// and the cause is `sent`.
+    Duplicated { by: Option<By>, id: MsgId, copy: MsgId, sent: EventId, due: Time },
+    /// A message reached a paused or slow process, and waits in its inbox. Caused by its `Sent`.
+    Waits { id: MsgId, from: ProcessId, sent: EventId },
+    /// The monitor found an invariant violation. Caused by the root of the preceding step.
+    Violated(Violation),
+    /// The run hit a limit. This is its last event.
     Halted(Limit),
 }
 
-impl<M, T, N, O, R, B> EventKind<M, T, N, O, R, B> {
-    /// Who acted, if the event records an action.
+impl<Msg, Timer, Note, Op, Outcome, Violation> EventKind<Msg, Timer, Note, Op, Outcome, Violation> {
+    /// Returns the initiator if this event records an action.
     pub fn author(&self) -> Option<By> {
         match *self {
             Self::Crashed { by, .. }
@@ -249,52 +121,28 @@ impl<M, T, N, O, R, B> EventKind<M, T, N, O, R, B> {
     }
 }
 
-/// Why a message was lost.
+/// The reason why a message was lost, which also determines the cause of its `Dropped` event.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Loss {
-    /// Its link was cut while it was on its way.
+    /// The link was cut while the message was in flight. Caused by the cut.
     CutInFlight,
-    /// Its link was cut when it was sent.
+    /// The link was already cut. Caused by the cut.
     SentIntoCut,
-    /// Its receiver was down when it arrived.
+    /// The receiver crashed before it could handle the message. Caused by the crash.
     ReceiverDown,
-    /// There is no link to its receiver. Caused by the step's root.
+    /// The sender has no link to the receiver. Caused by the step's root.
     NoLink,
-    /// The network lost it by chance. Caused by its `Sent`.
+    /// Random packet loss. Caused by the message's `Sent`.
     Chance,
-    /// Somebody picked it and lost it. Caused by nothing before.
+    /// An [`Action::DropMessage`], which has no cause.
     Picked(By),
-    /// Its receiver was stalled or slow, and had no room left for what waits ([`crate::world::INBOX_MAX`]). Caused by its
-    /// `Sent`.
+    /// The receiver's inbox had reached [`INBOX_MAX`](crate::limits::INBOX_MAX). Caused by the message's `Sent`.
     InboxFull,
 }
 
-/// A bound that keeps a run from going on for ever.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub enum Limit {
-    /// [`crate::world::EVENTS_PER_INSTANT_MAX`]: virtual time stood still for too many events.
-    EventsInOneInstant,
-    /// [`crate::world::EVENTS_MAX`]: the run has too many events altogether.
-    EventsInAll,
-    /// [`crate::world::IN_FLIGHT_MAX`]: too many messages are on their way at once.
-    MessagesInFlight,
-}
-
-/// As a clause: `more than 4096 messages are on their way at once`.
-impl fmt::Display for Limit {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        match self {
-            Self::EventsInOneInstant => write!(f, "more than {EVENTS_PER_INSTANT_MAX} things happen at one moment"),
-            Self::EventsInAll => write!(f, "more than {EVENTS_MAX} things have happened"),
-            Self::MessagesInFlight => write!(f, "more than {IN_FLIGHT_MAX} messages are on their way at once"),
-        }
-    }
-}
-
-/// The event kinds of protocol `P`.
 pub type EventKindOf<P> = EventKind<MsgOf<P>, TimerOf<P>, NoteOf<P>, OpOf<P>, OutcomeOf<P>, ViolationOf<P>>;
 
-// Derived impls would ask for `P: Hash` and so on; what has to have them is what `P` is made of.
+// These impls are written out because `derive` would put its bounds on `P` instead of on its associated types.
 impl<P: Protocol> Clone for Event<P> {
     fn clone(&self) -> Self {
         Self { id: self.id, at: self.at, process: self.process, cause: self.cause, kind: self.kind.clone() }

@@ -1,25 +1,37 @@
-//! The deterministic kernel: virtual time, seeded chance, a network, disks, faults and a trace.
+//! A deterministic discrete-event simulator for distributed protocols.
 //!
-//! A run is a pure function of its protocol, its seed and its timed actions. The kernel knows no
-//! protocol: it moves opaque messages between [`Process`]es, fires their timers, keeps what they
-//! wrote to disk, and records every event with the event that caused it. A [`Timeline`] holds a run
-//! and its branches, and can look at any moment of them.
+//! A run is a pure function of its protocol, network, seed and script of timed [`Action`]s. The simulator delivers
+//! messages between processes, fires their timers, keeps their disks and injects faults. It knows no particular
+//! protocol.
 //!
-//! It must never read a wall clock, use a float, or iterate a hash map: the same run has to give
-//! the same trace, byte for byte, natively and in WASM.
+//! # Reading order
+//!
+//! 1. [`process`]: the traits that a protocol implements, and the [`Context`] through which it does all I/O.
+//! 2. [`action`]: the faults and requests that can be injected into a run.
+//! 3. [`world`]: the state at one instant, and the event loop that advances it.
+//! 4. [`event`] and [`trace`]: the record of a run, in which each event points to its cause.
+//! 5. [`timeline`]: the entry point, which plays, rewinds and branches a run.
+//!
+//! `tests/toy.rs` has a complete small protocol.
+//!
+//! # Determinism
+//!
+//! A run must produce the same trace natively and in WASM, byte for byte. So this crate never reads a real clock, uses
+//! a float or iterates over a hash map, and all randomness comes from [`rng`].
 
 pub mod action;
 pub mod causality;
 pub mod digest;
-pub mod draw;
+pub mod error;
 pub mod event;
-pub mod flight;
 pub mod id;
+pub mod in_flight;
+pub mod limits;
 pub mod links;
 pub mod network;
 pub mod process;
 mod queue;
-pub mod refused;
+pub mod rng;
 pub mod time;
 pub mod timeline;
 pub mod trace;
@@ -32,17 +44,19 @@ mod tests;
 pub use action::{Action, By, ClockChange, Pick, Scheduled, Target, Targets};
 pub use causality::EventSet;
 pub use digest::Digest;
-pub use draw::{Chance, Purpose};
-pub use event::{Event, EventKind, EventKindOf, Limit, Loss};
-pub use flight::InFlight;
+pub use error::Refused;
+pub use event::{Event, EventKind, EventKindOf, Loss};
 pub use id::{EventId, MsgId, OpId, ProcessId};
+pub use in_flight::InFlight;
+pub use limits::Limit;
 pub use links::Cut;
 pub use network::{Change, Latency, Network, Quality, Share};
 pub use process::{
     Context, Disk, DiskOf, Effect, EffectOf, Monitor, MsgOf, NoteOf, OpOf, OutcomeOf, Process, Protocol, TimerOf,
     ViolationOf,
 };
-pub use refused::Refused;
+pub use rng as draw;
+pub use rng::{Chance, Purpose};
 pub use time::{Span, Time};
 pub use timeline::Timeline;
 pub use trace::Trace;

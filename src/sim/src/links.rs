@@ -1,4 +1,4 @@
-//! The state of all links: which there are, which of them are cut, and how each treats messages now.
+//! The current state of the network: which links exist, which are cut, and the quality of each.
 
 use std::sync::Arc;
 
@@ -7,116 +7,57 @@ use crate::id::{EventId, ProcessId};
 use crate::network::{Change, Network, Quality};
 use crate::time::Time;
 
-/// A cut in force: what one act of cutting cut and nobody has mended since.
+/// The links that one action cut, for as long as any of them stays cut.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Cut {
-    /// The event that made it.
+    /// The action's `Cut` event.
     pub event: EventId,
-    /// Since when.
     pub since: Time,
-    /// Who cut.
     pub by: By,
-    /// The sides, as meant by the act.
+    /// The groups that the action separated.
     pub sides: Vec<Vec<ProcessId>>,
-    /// What is still cut of it, as (sender, receiver).
+    /// The links that haven't been healed yet, as (sender, receiver).
     pub links: Vec<(ProcessId, ProcessId)>,
 }
 
-/// When a process last sent something, and how many messages to each receiver in that moment.
-#[derive(Clone, Debug, Default)]
-struct LastSends {
-    at: Time,
-    counts: Vec<(ProcessId, u32)>,
-}
-
-impl LastSends {
-    /// Counts a message. Returns how many went to its receiver before it in the same moment.
-    #[inline]
-    fn count(&mut self, to: ProcessId, at: Time) -> u32 {
-        if self.at != at {
-            self.at = at;
-            self.counts.clear();
-        }
-        let Some((_, count)) = self.counts.iter_mut().find(|(receiver, _)| *receiver == to) else {
-            self.counts.push((to, 1));
-            return 0;
-        };
-        *count += 1;
-        *count - 1
-    }
-}
-
-/// What a message finds that is sent over a link.
-pub(crate) struct Way<'a> {
-    /// How many were sent over it before, in the same moment.
-    pub(crate) nth: u32,
-    /// The event that cut it, if it is cut.
-    pub(crate) cut: Option<EventId>,
-    /// How it treats messages now.
-    pub(crate) quality: &'a Quality,
-}
-
-/// The state of all links. The tables grow with the square of the processes, so checkpoints share them.
+/// The state of all links. The tables are quadratic in the number of processes, so checkpoints share them.
 #[derive(Clone, Debug)]
 pub(crate) struct Links {
     population: u8,
-    /// Whether each direction exists: one row a sender, one column a receiver.
+    /// A matrix with one row per sender and one column per receiver.
     exists: Arc<Vec<bool>>,
-    /// The event that cut each direction, in the same order. Empty until the first cut.
+    /// The event that cut each link, indexed like `exists`. Empty until the first cut.
     cut_by: Arc<Vec<Option<EventId>>>,
-    last_sends: Vec<LastSends>,
+    send_counters: Vec<SendCounter>,
     cuts: Vec<Cut>,
-    /// The quality of all links at first, but for `special_at_first`.
-    common: Quality,
-    special_at_first: Arc<Special>,
-    special: Arc<Special>,
+    default_quality: Quality,
+    initial_overrides: Arc<QualityOverrides>,
+    overrides: Arc<QualityOverrides>,
 }
 
 /// One direction of a link, as (sender, receiver).
-pub(crate) type Direction = (ProcessId, ProcessId);
+pub(crate) type DirectedLink = (ProcessId, ProcessId);
 
-/// The links whose quality is not the common one, in order.
-type Special = Vec<(Direction, Quality)>;
-
-#[inline]
-fn special_quality(special: &Special, link: Direction) -> Option<&Quality> {
-    if special.is_empty() {
-        return None;
-    }
-    let place = special.binary_search_by_key(&link, |&(link, _)| link).ok()?;
-    Some(&special[place].1)
-}
-
-/// The qualities that a scenario's single links have.
-fn special_at_first(network: &Network) -> Special {
-    let mut special = Special::new();
-    for &(from, to, change) in &network.links {
-        let link = (from, to);
-        match special.binary_search_by_key(&link, |&(link, _)| link) {
-            Ok(place) => special[place].1 = special[place].1.with(change),
-            Err(place) => special.insert(place, (link, network.quality.with(change))),
-        }
-    }
-    special
-}
+/// The links that don't have the default quality, sorted by link.
+type QualityOverrides = Vec<(DirectedLink, Quality)>;
 
 impl Links {
-    pub(crate) fn new(population: u8, network: &Network, linked: &dyn Fn(ProcessId, ProcessId) -> bool) -> Self {
+    pub(crate) fn new(population: u8, network: &Network, are_linked: &dyn Fn(ProcessId, ProcessId) -> bool) -> Self {
         let ids = || (0..population).map(ProcessId);
         let links = ids().flat_map(|a| ids().map(move |b| (a, b)));
-        let exists = Arc::new(links.map(|(a, b)| a != b && linked(a, b)).collect());
-        let last_sends = vec![LastSends::default(); population.into()];
-        let special = Arc::new(special_at_first(network));
-        let (common, special_at_first) = (network.quality, Arc::clone(&special));
+        let exists = Arc::new(links.map(|(a, b)| a != b && are_linked(a, b)).collect());
+        let send_counters = vec![SendCounter::default(); population.into()];
+        let overrides = Arc::new(initial_overrides(network));
+
         Self {
             population,
             exists,
             cut_by: Arc::default(),
-            last_sends,
+            send_counters,
             cuts: Vec::new(),
-            common,
-            special_at_first,
-            special,
+            default_quality: network.quality,
+            initial_overrides: Arc::clone(&overrides),
+            overrides,
         }
     }
 
@@ -128,7 +69,7 @@ impl Links {
         from.index() * usize::from(self.population) + to.index()
     }
 
-    /// Whether there is a link, cut or whole.
+    /// Whether the topology has this link, even if it is currently cut.
     pub(crate) fn exists(&self, from: ProcessId, to: ProcessId) -> bool {
         from.0 < self.population && to.0 < self.population && self.exists[self.index(from, to)]
     }
@@ -138,95 +79,93 @@ impl Links {
         self.cut_by.get(self.index(from, to)).copied().flatten()
     }
 
-    /// Whether every link is as it was at first.
+    /// Whether no link is cut and none has ever been shaped.
     pub(crate) fn are_untouched(&self) -> bool {
-        self.cuts.is_empty() && Arc::ptr_eq(&self.special, &self.special_at_first)
+        self.cuts.is_empty() && Arc::ptr_eq(&self.overrides, &self.initial_overrides)
     }
 
-    /// The cuts in force, oldest first.
+    /// Returns the active cuts, oldest first.
     pub(crate) fn cuts(&self) -> &[Cut] {
         &self.cuts
     }
 
-    /// Counts a message sent over a link, if there is one.
+    /// Counts a message and returns the state of its link, or `None` if there is no such link.
     #[inline]
-    pub(crate) fn send(&mut self, from: ProcessId, to: ProcessId, at: Time) -> Option<Way<'_>> {
+    pub(crate) fn record_send(&mut self, from: ProcessId, to: ProcessId, at: Time) -> Option<LinkState<'_>> {
         if !self.exists(from, to) {
             return None;
         }
-        let (nth, cut) = (self.last_sends[from.index()].count(to, at), self.cut_by(from, to));
-        let quality = special_quality(&self.special, (from, to)).unwrap_or(&self.common);
-        Some(Way { nth, cut, quality })
+        let send_index = self.send_counters[from.index()].increment(to, at);
+        let cut = self.cut_by(from, to);
+        let quality = find_override(&self.overrides, (from, to)).unwrap_or(&self.default_quality);
+        Some(LinkState { send_index, cut, quality })
     }
 
-    /// About how many bytes a clone takes.
+    /// Estimates the size of a clone.
     pub(crate) fn bytes(&self) -> usize {
-        size_of_val(self.cut_by.as_slice())
-            + self
-                .last_sends
-                .iter()
-                .map(|sends| size_of_val(sends) + size_of_val(sends.counts.as_slice()))
-                .sum::<usize>()
-            + self.cuts.iter().map(|cut| size_of_val(cut.links.as_slice())).sum::<usize>()
+        let counter_bytes = |counter: &SendCounter| size_of_val(counter) + size_of_val(counter.counts.as_slice());
+        let counters: usize = self.send_counters.iter().map(counter_bytes).sum();
+        let cuts: usize = self.cuts.iter().map(|cut| size_of_val(cut.links.as_slice())).sum();
+        size_of_val(self.cut_by.as_slice()) + counters + cuts
     }
 
-    /// How a link treats what is sent over it now.
     pub(crate) fn quality(&self, from: ProcessId, to: ProcessId) -> Quality {
-        *special_quality(&self.special, (from, to)).unwrap_or(&self.common)
+        *find_override(&self.overrides, (from, to)).unwrap_or(&self.default_quality)
     }
 
-    /// In what a link's quality is not as at first, if it was changed.
-    pub(crate) fn shape_of(&self, link: Direction) -> Option<Change> {
-        if Arc::ptr_eq(&self.special, &self.special_at_first) {
+    /// Returns the difference between a link's current and initial quality, if there is one.
+    pub(crate) fn current_override(&self, link: DirectedLink) -> Option<Change> {
+        if Arc::ptr_eq(&self.overrides, &self.initial_overrides) {
             return None;
         }
-        let (first, now) = (self.changed(link, None), self.quality(link.0, link.1));
+        let initial = self.quality_after(link, None);
+        let current = self.quality(link.0, link.1);
         let change = Change {
-            latency: (now.latency != first.latency).then_some(now.latency),
-            loss: (now.loss != first.loss).then_some(now.loss),
-            duplication: (now.duplication != first.duplication).then_some(now.duplication),
-            reordering: (now.reordering != first.reordering).then_some(now.reordering),
+            latency: (current.latency != initial.latency).then_some(current.latency),
+            loss: (current.loss != initial.loss).then_some(current.loss),
+            duplication: (current.duplication != initial.duplication).then_some(current.duplication),
+            reordering: (current.reordering != initial.reordering).then_some(current.reordering),
         };
         (change != Change::default()).then_some(change)
     }
 
-    /// How a link would treat messages after a change.
-    pub(crate) fn changed(&self, link: Direction, change: Option<Change>) -> Quality {
+    /// Returns the quality that [`Self::shape`] would give a link.
+    pub(crate) fn quality_after(&self, link: DirectedLink, change: Option<Change>) -> Quality {
         match change {
             Some(change) => self.quality(link.0, link.1).with(change),
-            None => *special_quality(&self.special_at_first, link).unwrap_or(&self.common),
+            None => *find_override(&self.initial_overrides, link).unwrap_or(&self.default_quality),
         }
     }
 
-    /// Changes how these links, which are in order, treat what is sent over them from now on.
-    pub(crate) fn shape(&mut self, links: &[Direction], change: Option<Change>) {
-        let mut special = Special::with_capacity(self.special.len() + links.len());
-        let mut others = self.special.iter().peekable();
+    /// Applies `change` to `links`, which must be sorted. `None` restores their initial quality.
+    pub(crate) fn shape(&mut self, links: &[DirectedLink], change: Option<Change>) {
+        // Merge the two sorted lists.
+        let mut overrides = QualityOverrides::with_capacity(self.overrides.len() + links.len());
+        let mut existing = self.overrides.iter().peekable();
         for &link in links {
-            while let Some(&other) = others.next_if(|&&(other, _)| other < link) {
-                special.push(other);
+            while let Some(&other) = existing.next_if(|&&(other, _)| other < link) {
+                overrides.push(other);
             }
-            others.next_if(|&&(other, _)| other == link);
-            special.push((link, self.changed(link, change)));
+            existing.next_if(|&&(other, _)| other == link);
+            overrides.push((link, self.quality_after(link, change)));
         }
-        special.extend(others);
-        special.retain(|&(_, quality)| quality != self.common);
-        self.special = Arc::new(special);
+        overrides.extend(existing);
+        overrides.retain(|&(_, quality)| quality != self.default_quality);
+        self.overrides = Arc::new(overrides);
     }
 
-    /// Cuts links that exist and are whole.
     pub(crate) fn cut(&mut self, cut: Cut) {
         Arc::make_mut(&mut self.cut_by).resize(self.exists.len(), None);
         for &(from, to) in &cut.links {
-            debug_assert!(self.exists(from, to) && self.cut_by(from, to).is_none(), "only whole links are cut");
+            debug_assert!(self.exists(from, to) && self.cut_by(from, to).is_none(), "only working links can be cut");
             let index = self.index(from, to);
             Arc::make_mut(&mut self.cut_by)[index] = Some(cut.event);
         }
         self.cuts.push(cut);
     }
 
-    /// Mends links. A cut of which nothing is left is over.
-    pub(crate) fn heal(&mut self, links: &[Direction]) {
+    /// Restores links, and removes the cuts that have no links left.
+    pub(crate) fn heal(&mut self, links: &[DirectedLink]) {
         for &(from, to) in links {
             let index = self.index(from, to);
             Arc::make_mut(&mut self.cut_by)[index] = None;
@@ -240,15 +179,69 @@ impl Links {
     }
 }
 
+/// The state of a link at the moment when a message is sent on it.
+pub(crate) struct LinkState<'a> {
+    /// The number of messages sent on this link earlier in the same instant.
+    pub(crate) send_index: u32,
+    /// The event that cut the link, if it is cut.
+    pub(crate) cut: Option<EventId>,
+    pub(crate) quality: &'a Quality,
+}
+
+/// Counts one process's messages per receiver within an instant, so that each gets its own random draws.
+#[derive(Clone, Debug, Default)]
+struct SendCounter {
+    at: Time,
+    counts: Vec<(ProcessId, u32)>,
+}
+
+impl SendCounter {
+    /// Counts a message, and returns the number sent to the same receiver earlier in this instant.
+    #[inline]
+    fn increment(&mut self, to: ProcessId, at: Time) -> u32 {
+        if self.at != at {
+            self.at = at;
+            self.counts.clear();
+        }
+        let Some((_, count)) = self.counts.iter_mut().find(|(receiver, _)| *receiver == to) else {
+            self.counts.push((to, 1));
+            return 0;
+        };
+        *count += 1;
+        *count - 1
+    }
+}
+
+#[inline]
+fn find_override(overrides: &QualityOverrides, link: DirectedLink) -> Option<&Quality> {
+    if overrides.is_empty() {
+        return None;
+    }
+    let index = overrides.binary_search_by_key(&link, |&(link, _)| link).ok()?;
+    Some(&overrides[index].1)
+}
+
+fn initial_overrides(network: &Network) -> QualityOverrides {
+    let mut overrides = QualityOverrides::new();
+    for &(from, to, change) in &network.links {
+        let link = (from, to);
+        match overrides.binary_search_by_key(&link, |&(link, _)| link) {
+            Ok(index) => overrides[index].1 = overrides[index].1.with(change),
+            Err(index) => overrides.insert(index, (link, network.quality.with(change))),
+        }
+    }
+    overrides
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;
 
     #[test]
     fn messages_are_counted_for_each_receiver_within_a_moment() {
-        let mut sends = LastSends::default();
+        let mut counter = SendCounter::default();
         let counts =
-            [(1, 5), (2, 5), (1, 5), (1, 5), (1, 6), (2, 6)].map(|(to, at)| sends.count(ProcessId(to), Time(at)));
+            [(1, 5), (2, 5), (1, 5), (1, 5), (1, 6), (2, 6)].map(|(to, at)| counter.increment(ProcessId(to), Time(at)));
         assert_eq!(counts, [0, 0, 1, 2, 0, 0]);
     }
 }

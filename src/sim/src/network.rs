@@ -1,83 +1,71 @@
-//! The network as a scenario describes it: how long messages take, and how many are lost, doubled or held back.
-//!
-//! It knows nothing of what messages say, nor of who runs.
+//! The network's configuration: latency, and the rates of loss, duplication and reordering.
 
 use serde::{Deserialize, Serialize};
 
-use crate::draw::{Chance, Purpose, scale};
 use crate::id::ProcessId;
+use crate::rng::{Chance, Purpose, scale};
 use crate::time::{Span, Time};
 
-/// How long messages are on their way over a link.
+/// A distribution of one-way delays.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
 pub enum Latency {
-    /// Always as long.
     Fixed(Span),
-    /// Anything from the first to the second, both included, equally likely.
+    /// Uniform between a minimum and a maximum, both inclusive.
     Uniform(Span, Span),
-    /// From `usual` to twice as long; but one in four takes up to twice that, one in sixteen up to four times,
-    /// and so on, a Pareto tail with exponent 2, never longer than `most`.
+    /// Between `usual` and twice that for most messages. The range doubles for one message in four, doubles again for
+    /// one in sixteen, and so on (a Pareto tail with exponent 2). The result is capped at `most`.
     LongTail {
-        /// The shortest.
         usual: Span,
-        /// The longest.
         most: Span,
     },
 }
 
-/// A share of all, in parts per million.
+/// A probability or a proportion, in parts per million.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 pub struct Share(pub u32);
 
 impl Share {
-    /// All of them.
+    /// 100%.
     pub const ALL: Self = Self(1_000_000);
 
-    /// Whether these 64 random bits fall within the share. None do within a share of 0.
-    const fn holds(self, bits: u64) -> bool {
+    /// Turns 64 random bits into a boolean that is true with this probability.
+    const fn sample(self, bits: u64) -> bool {
         scale(bits, Self::ALL.0 as u64) < self.0 as u64
     }
 }
 
-/// How one direction of a link treats what is sent over it.
+/// The behaviour of one direction of a link.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
 pub struct Quality {
-    /// How long messages are on their way.
     pub latency: Latency,
-    /// How many are lost.
     pub loss: Share,
-    /// How many arrive twice.
     pub duplication: Share,
-    /// How many are held back for once more their latency, so that later ones overtake them.
+    /// The probability that a message takes twice its latency, so that later ones overtake it.
     pub reordering: Share,
 }
 
-/// What of a link's quality is different.
+/// A partial [`LinkQuality`]. Fields that are `None` stay as they are.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize)]
 pub struct Change {
-    /// Its latency, if that.
     pub latency: Option<Latency>,
-    /// Its loss, if that.
     pub loss: Option<Share>,
-    /// Its duplication, if that.
     pub duplication: Option<Share>,
-    /// Its reordering, if that.
     pub reordering: Option<Share>,
 }
 
-/// The network as a run starts with it.
+/// The network at the start of a run.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
 pub struct Network {
-    /// All links.
+    /// The default for all links.
     pub quality: Quality,
-    /// What is different on single links, as (sender, receiver, difference).
+    /// Exceptions for single links, as (sender, receiver, override).
     pub links: Vec<(ProcessId, ProcessId, Change)>,
 }
 
 impl Network {
-    /// A network that loses nothing, with latencies from a range.
-    pub const fn uniform(low: Span, high: Span) -> Self {
-        let latency = Latency::Uniform(low, high);
+    /// Returns a reliable network with latencies in `min..=max`.
+    pub const fn uniform(min: Span, max: Span) -> Self {
+        let latency = Latency::Uniform(min, max);
         let quality = Quality { latency, loss: Share(0), duplication: Share(0), reordering: Share(0) };
         Self { quality, links: Vec::new() }
     }
@@ -91,62 +79,61 @@ impl Default for Network {
 }
 
 impl Latency {
-    /// Whether it is a range at all.
-    const fn is_possible(self) -> bool {
+    const fn is_valid(self) -> bool {
         match self {
             Self::Fixed(_) => true,
-            Self::Uniform(low, high) | Self::LongTail { usual: low, most: high } => low.0 <= high.0,
+            Self::Uniform(min, max) | Self::LongTail { usual: min, most: max } => min.0 <= max.0,
         }
     }
 
-    /// The latency that these 64 random bits stand for.
+    /// Turns 64 random bits into a latency.
     #[inline]
-    fn of(self, bits: u64) -> Span {
+    fn sample(self, bits: u64) -> Span {
         match self {
             Self::Fixed(span) => span,
-            Self::Uniform(low, high) => Span(low.0 + scale(bits, high.0.saturating_sub(low.0).saturating_add(1))),
+            Self::Uniform(min, max) => Span(min.0 + scale(bits, max.0.saturating_sub(min.0).saturating_add(1))),
             Self::LongTail { usual, most } => {
-                // Each pair of low bits is 00 one time in four: then all doubles. The high bits choose within the
-                // doubled range.
+                // Each trailing pair of zero bits has a probability of 1/4 and doubles the range. The high bits then
+                // select a value within it.
                 let doublings = (bits | 1 << 63).trailing_zeros() / 2;
-                let low = Span(u64::try_from(u128::from(usual.0) << doublings).unwrap_or(u64::MAX));
-                (low + Span(scale(bits, low.0.saturating_add(1)))).min(most)
+                let start = Span(u64::try_from(u128::from(usual.0) << doublings).unwrap_or(u64::MAX));
+                (start + Span(scale(bits, start.0.saturating_add(1)))).min(most)
             }
         }
     }
 }
 
-/// One sending: which link, when, and how many were sent over it before in the same moment. All that chance decides
-/// about a message is drawn from this and from a purpose of its own, so that no draw depends on another.
+/// The key for all random decisions about one message. Each decision adds its own [`DrawPurpose`], so they are
+/// independent of each other.
 #[derive(Clone, Copy)]
-pub(crate) struct Sending {
-    pub(crate) chance: Chance,
+pub(crate) struct SendKey {
+    pub(crate) rng: Chance,
     pub(crate) from: ProcessId,
     pub(crate) to: ProcessId,
     pub(crate) at: Time,
-    pub(crate) nth: u32,
+    /// The number of messages sent on this link earlier in the same instant.
+    pub(crate) send_index: u32,
 }
 
-impl Sending {
+impl SendKey {
     #[inline]
     fn bits(self, purpose: Purpose) -> u64 {
         let link = u64::from(self.from.0) * 256 + u64::from(self.to.0);
-        self.chance.bits(purpose, link, self.at, self.nth)
+        self.rng.bits(purpose, link, self.at, self.send_index)
     }
 
     #[inline]
-    fn is_in(self, share: Share, purpose: Purpose) -> bool {
-        share != Share(0) && share.holds(self.bits(purpose))
+    fn draw_bool(self, probability: Share, purpose: Purpose) -> bool {
+        probability != Share(0) && probability.sample(self.bits(purpose))
     }
 }
 
 impl Quality {
-    /// Whether its ranges are ranges and its shares no more than all.
+    /// Whether the latency range isn't empty and no probability exceeds 100%.
     pub fn is_possible(&self) -> bool {
-        self.latency.is_possible() && self.loss.max(self.duplication).max(self.reordering) <= Share::ALL
+        self.latency.is_valid() && self.loss.max(self.duplication).max(self.reordering) <= Share::ALL
     }
 
-    /// This quality with what is different.
     #[must_use]
     pub fn with(self, change: Change) -> Self {
         Self {
@@ -157,28 +144,25 @@ impl Quality {
         }
     }
 
-    /// How long what is sent is on its way.
     #[inline]
-    pub(crate) fn latency(&self, sending: Sending) -> Span {
-        let latency = self.latency.of(sending.bits(Purpose::Latency));
-        if sending.is_in(self.reordering, Purpose::Reordering) { latency + latency } else { latency }
+    pub(crate) fn draw_latency(&self, key: SendKey) -> Span {
+        let latency = self.latency.sample(key.bits(Purpose::Latency));
+        if key.draw_bool(self.reordering, Purpose::Reordering) { latency + latency } else { latency }
     }
 
-    /// Whether it is lost by chance.
     #[inline]
-    pub(crate) fn loses(&self, sending: Sending) -> bool {
-        sending.is_in(self.loss, Purpose::Loss)
+    pub(crate) fn draw_loss(&self, key: SendKey) -> bool {
+        key.draw_bool(self.loss, Purpose::Loss)
     }
 
-    /// How long a second copy of it is on its way, if chance makes one.
+    /// Decides whether the network duplicates a message, and if so returns the copy's latency.
     #[inline]
-    pub(crate) fn copy(&self, sending: Sending) -> Option<Span> {
-        let doubled = sending.is_in(self.duplication, Purpose::Duplication);
-        doubled.then(|| self.copy_latency(sending, Purpose::CopyLatency))
+    pub(crate) fn draw_duplicate(&self, key: SendKey) -> Option<Span> {
+        let is_duplicated = key.draw_bool(self.duplication, Purpose::Duplication);
+        is_duplicated.then(|| self.draw_copy_latency(key, Purpose::CopyLatency))
     }
 
-    /// How long a copy is on its way: `purpose` says whose copy.
-    pub(crate) fn copy_latency(&self, sending: Sending, purpose: Purpose) -> Span {
-        self.latency.of(sending.bits(purpose))
+    pub(crate) fn draw_copy_latency(&self, key: SendKey, purpose: Purpose) -> Span {
+        self.latency.sample(key.bits(purpose))
     }
 }

@@ -1,295 +1,129 @@
-//! What the kernel asks of a protocol: plain values that turn an input into effects.
+//! The interface between the simulator and a protocol.
 //!
-//! A [`Process`] does no I/O. It never reads a clock or a random number but through its [`Context`],
-//! so the same type runs in the simulator, in unit tests with no network at all, and in an
-//! exhaustive model checker.
+//! A [`Process`] is a state machine that handles one input at a time, which is called a *step*. It does no I/O itself:
+//! it reads time and random numbers from its [`Context`], and queues [`Effect`]s there. So the same code runs in the
+//! simulator, in unit tests without a network, and in a model checker.
+//!
+//! A [`Protocol`] assembles the processes into a cluster, each with a [`Disk`], and a [`Monitor`] checks its
+//! invariants.
 
 use core::fmt::Debug;
 use core::hash::Hash;
 
 use crate::action::Target;
-use crate::draw::{Chance, Purpose};
+use crate::error::Refused;
 use crate::id::{OpId, ProcessId};
-use crate::refused::Refused;
+use crate::rng::{Chance, Purpose};
 use crate::time::{Span, Time};
 
-/// What survives a crash. The kernel keeps it; a process changes it by [`Context::write`] and makes
-/// the change lasting by [`Context::fsync`].
-pub trait Disk: Clone + Default {
-    /// One change.
-    type Write: Clone + Debug + Hash;
-
-    /// Makes the change. Faults lose only the latest writes, never one in between, and disks rely on that.
-    fn apply(&mut self, write: &Self::Write);
-
-    /// A crash has lost this write. Override it only for what a real system doesn't keep on disk at all, such as the
-    /// counters that stand for its TCP connections.
-    fn lose(&mut self, _write: &Self::Write) {}
-
-    /// Empties the disk. Override it as [`Self::lose`].
-    fn wipe(&mut self) {
-        *self = Self::default();
-    }
-
-    /// About how many bytes a clone takes that it does not share with the original: what bounds checkpoints.
-    fn bytes(&self) -> usize {
-        size_of_val(self)
-    }
-}
-
-/// A server or a client: a sans-I/O state machine.
+/// A server or a client, written as a sans-I/O state machine.
 pub trait Process: Clone + Sized {
-    /// What travels over links.
+    /// The messages that processes exchange.
     type Msg: Clone + Debug + Hash;
-    /// The names of its timers. Each is set at most once at a time.
+    /// Identifies a timer. Each value can be pending only once.
     type Timer: Copy + Ord + Debug + Hash + 'static;
-    /// Its disk.
+    /// The state that survives a crash.
     type Disk: Disk;
-    /// A rule that fired or a state that changed, for the trace: what "why?" is told from.
+    /// A decision or state change to record in the trace. Explanations are built from these.
     type Note: Clone + Debug + Hash;
-    /// What it can be asked from outside.
+    /// An operation that an action can request.
     type Op: Clone + Debug + Hash;
-    /// What an operation comes to.
+    /// The result of an operation.
     type Outcome: Clone + Debug + Hash;
 
-    /// The process has come up, for the first time or after a crash. It was built from its disk by
-    /// [`Protocol::boot`].
+    /// Called after [`Protocol::boot`], at the start of the run and after each restart.
     fn start(&mut self, ctx: &mut Context<'_, Self>);
-    /// A message has arrived.
+
+    /// Handles a message. The network may have delayed, reordered or duplicated it.
     fn on_message(&mut self, from: ProcessId, msg: Self::Msg, ctx: &mut Context<'_, Self>);
-    /// A timer that it set has run out.
+
+    /// Handles a timer that was set with [`Context::set_timer`].
     fn on_timer(&mut self, timer: Self::Timer, ctx: &mut Context<'_, Self>);
-    /// Someone outside asks for something.
+
+    /// Handles an [`Action::Request`](crate::Action::Request).
     fn on_request(&mut self, op: Self::Op, ctx: &mut Context<'_, Self>);
 
-    /// About how many bytes a clone takes that it does not share with the original: what bounds checkpoints.
+    /// Estimates the size of a clone, not counting data shared with the original. Used to limit checkpoint memory.
     fn bytes(&self) -> usize {
         size_of_val(self)
     }
 }
 
-/// A protocol with its settings: how many processes there are, how each is built, and what must always hold.
-pub trait Protocol: Clone {
-    /// Its servers and clients, as one type.
-    type Process: Process;
-    /// What watches the whole cluster for broken rules.
-    type Monitor: Monitor<Self::Process>;
-
-    /// Every timer by name. If one has several names, actions accept them all and the first is shown.
-    const TIMERS: &'static [(&'static str, <Self::Process as Process>::Timer)] = &[];
-
-    /// How many processes there are, servers and clients together.
-    fn population(&self) -> u8;
-
-    /// What a process's disk holds at first.
-    fn disk(&self, _id: ProcessId) -> <Self::Process as Process>::Disk {
-        Default::default()
-    }
-
-    /// Builds a process from what its disk holds.
-    fn boot(&self, id: ProcessId, disk: &<Self::Process as Process>::Disk) -> Self::Process;
-
-    /// Builds the monitor of a run.
-    fn monitor(&self) -> Self::Monitor;
-
-    /// Whether there is a link between two processes. Links go both ways unless cut.
-    fn linked(&self, a: ProcessId, b: ProcessId) -> bool;
-
-    /// The `nth` process (from 0, in the order of ids) that plays `role` now, if there is one.
-    /// `processes` holds `None` where a process is down.
-    fn find(&self, role: &str, nth: u8, processes: &[Option<Self::Process>]) -> Option<ProcessId>;
-
-    /// What is asked for, with everybody found whom it knows by a part only; `None` if it knows nobody so. `find` says who
-    /// plays it now.
-    ///
-    /// # Errors
-    /// That nobody does.
-    fn meant(
-        _op: &OpOf<Self>,
-        _find: &dyn Fn(&Target) -> Result<ProcessId, Refused>,
-    ) -> Result<Option<OpOf<Self>>, Refused> {
-        Ok(None)
-    }
-
-    /// Returns the protocol's word for a message, by which an action can pick it.
-    fn kind(_message: &<Self::Process as Process>::Msg) -> &'static str {
-        "message"
-    }
-
-    /// Returns the timer with this name in [`Self::TIMERS`].
-    fn timer_named(word: &str) -> Option<<Self::Process as Process>::Timer> {
-        Self::TIMERS.iter().find(|(name, _)| *name == word).map(|(_, timer)| *timer)
-    }
-}
-
-/// Watches for broken rules: told after each step of a process, and remembers what it must.
-/// It is part of the run's state, so it is cloned into checkpoints: keep it small and incremental.
-pub trait Monitor<P: Process>: Clone {
-    /// A broken rule with the facts that contradict each other.
-    type Violation: Clone + Debug + Hash;
-
-    /// `who` has just taken a step (an input handled with all its effects), or has crashed or come up.
-    /// Says which rules that broke. A rule that stays broken is reported once.
-    fn observe(&mut self, at: Time, who: ProcessId, processes: &[Option<P>], violations: &mut Vec<Self::Violation>);
-
-    /// Follows each [`Self::observe`], for rules that hold only once nothing is under way. `undelivered` are the messages
-    /// that are in flight or wait in an inbox.
-    fn observe_network<'m>(
-        &mut self,
-        _who: ProcessId,
-        _processes: &[Option<P>],
-        _undelivered: impl Iterator<Item = &'m P::Msg>,
-        _breaches: &mut Vec<Self::Violation>,
-    ) where
-        P::Msg: 'm,
-    {
-    }
-
-    /// `who` is `paused` now, or has been resumed. A crash ends a pause too, and is told by [`Self::observe`] alone.
-    fn pauses(&mut self, _at: Time, _who: ProcessId, _paused: bool, _processes: &[Option<P>]) {}
-
-    /// A message has arrived at `who`, which is stalled or slow, and waits there; or it `waits` no longer: `who` takes it
-    /// now, or has crashed.
-    fn waits(&mut self, _at: Time, _who: ProcessId, _message: &P::Msg, _waits: bool) {}
-
-    /// About how many bytes a clone takes that it does not share with the original: what bounds checkpoints.
-    fn bytes(&self) -> usize {
-        size_of_val(self)
-    }
-}
-
-/// Something that a step asked for. Effects take place in order, after the step.
-#[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub enum Effect<M, T, W, N, O, R> {
-    /// Send a message.
-    Send {
-        /// To whom.
-        to: ProcessId,
-        /// What.
-        msg: M,
-    },
-    /// Set a timer, in place of the one of that name if it is set.
-    SetTimer {
-        /// Its name.
-        timer: T,
-        /// How long from now, on the process's own clock.
-        after: Span,
-    },
-    /// Unset a timer, if it is set.
-    CancelTimer {
-        /// Its name.
-        timer: T,
-    },
-    /// Change the disk. Until the next fsync a crash undoes it.
-    Write(W),
-    /// Make all writes so far lasting, before anything that follows.
-    Fsync,
-    /// Explain.
-    Note(N),
-    /// A client begins an operation.
-    Invoke {
-        /// Which.
-        id: OpId,
-        /// What it asks for.
-        op: O,
-    },
-    /// A client's operation has ended, as far as the client knows.
-    Complete {
-        /// Which.
-        id: OpId,
-        /// What it came to.
-        outcome: R,
-    },
-    /// The process crashes here, and the step's later effects never take place.
-    Crash,
-}
-
-/// The effects that a process of type `P` can ask for.
-pub type EffectOf<P> = Effect<
-    <P as Process>::Msg,
-    <P as Process>::Timer,
-    <<P as Process>::Disk as Disk>::Write,
-    <P as Process>::Note,
-    <P as Process>::Op,
-    <P as Process>::Outcome,
->;
-
-/// A process's only window on the world during one step.
+/// A process's access to time, randomness, the network and its disk during one step.
 #[derive(Debug)]
 pub struct Context<'a, P: Process> {
     id: ProcessId,
     clock: Time,
-    wall: i64,
+    wall_clock_us: i64,
+    /// The true simulated time. It keys random draws, and is hidden from the process.
     at: Time,
-    chance: Chance,
-    draws: u32,
+    rng: Chance,
+    draw_count: u32,
     effects: &'a mut Vec<EffectOf<P>>,
 }
 
 impl<'a, P: Process> Context<'a, P> {
-    /// A window for one step of process `id`: `at` is the true time, `clock` what its own clock shows.
-    /// `effects` collects what it asks for.
-    pub fn new(id: ProcessId, at: Time, clock: Time, chance: Chance, effects: &'a mut Vec<EffectOf<P>>) -> Self {
-        Self { id, clock, wall: clock.0.cast_signed(), at, chance, draws: 0, effects }
+    /// Creates the context for one step at the true time `at`, when the process's own clock reads `clock`.
+    pub fn new(id: ProcessId, at: Time, clock: Time, rng: Chance, effects: &'a mut Vec<EffectOf<P>>) -> Self {
+        Self { id, clock, wall_clock_us: clock.0.cast_signed(), at, rng, draw_count: 0, effects }
     }
 
-    /// The same window, for a process whose time of day is not what its clock shows.
+    /// Sets the wall clock, which otherwise equals the monotonic clock.
     #[must_use]
-    pub fn at_wall(self, wall: i64) -> Self {
-        Self { wall, ..self }
+    pub fn with_wall_clock(self, wall_clock_us: i64) -> Self {
+        Self { wall_clock_us, ..self }
     }
 
-    /// The same window, for a process that has drawn so many times already in this moment.
+    /// Continues the count of an earlier step in the same instant, so that random numbers don't repeat.
     #[must_use]
-    pub fn after_draws(self, draws: u32) -> Self {
-        Self { draws, ..self }
+    pub fn after_draws(self, draw_count: u32) -> Self {
+        Self { draw_count, ..self }
     }
 
-    /// How many times the process has drawn in this moment.
+    /// Returns the number of random draws that the process has made in this instant.
     pub fn draws(&self) -> u32 {
-        self.draws
+        self.draw_count
     }
 
-    /// Who takes this step.
+    /// Returns the id of the process that is taking the step.
     pub fn id(&self) -> ProcessId {
         self.id
     }
 
-    /// What the process's own clock shows: it never goes back, but may be fast or slow. Timers run on it.
+    /// Reads the monotonic clock, which timers use. It never goes back, but may run fast or slow.
     pub fn clock(&self) -> Time {
         self.clock
     }
 
-    /// The process's time of day, in µs: its own clock with all the jumps that somebody made it take. It may go
-    /// back, and below zero.
+    /// Reads the wall clock. It drifts with the monotonic clock, and can also jump, even to below zero.
     pub fn wall(&self) -> i64 {
-        self.wall
+        self.wall_clock_us
     }
 
-    /// A random span from `low` to `high`, both included.
-    pub fn random_span(&mut self, low: Span, high: Span) -> Span {
-        let nth = self.draws;
-        self.draws += 1;
-        self.chance.span(Purpose::Process, u64::from(self.id.0), self.at, nth, low, high)
+    /// Returns a uniformly distributed duration in `min..=max`.
+    pub fn random_span(&mut self, min: Span, max: Span) -> Span {
+        let counter = self.draw_count;
+        self.draw_count += 1;
+        self.rng.span(Purpose::Process, u64::from(self.id.0), self.at, counter, min, max)
     }
 
-    /// Lets a process that is a part of this one take a step at the same moment, and returns what it asks for.
+    /// Runs a step of an embedded process, such as a Raft node inside a service. Returns its effects without applying
+    /// them.
     pub fn within<Q: Process>(&mut self, step: impl FnOnce(&mut Context<'_, Q>)) -> Vec<EffectOf<Q>> {
-        let Self { id, clock, wall, at, chance, draws, .. } = *self;
+        let Self { id, clock, wall_clock_us, at, rng, draw_count, .. } = *self;
         let mut effects = Vec::new();
-        let mut inner = Context { id, clock, wall, at, chance, draws, effects: &mut effects };
+        let mut inner = Context { id, clock, wall_clock_us, at, rng, draw_count, effects: &mut effects };
         step(&mut inner);
-        self.draws = inner.draws;
+        self.draw_count = inner.draw_count;
         effects
     }
 
-    /// Sends a message.
+    /// Sends a message. The sender isn't notified if it is lost.
     pub fn send(&mut self, to: ProcessId, msg: P::Msg) {
         self.effects.push(Effect::Send { to, msg });
     }
 
-    /// What this step sends so far, to be changed before it leaves: for a layer that puts something on every message,
-    /// such as a stamp.
+    /// Returns the messages sent so far in this step, so that a layer can add something to each, such as a timestamp.
     pub fn outgoing(&mut self) -> impl Iterator<Item = &mut P::Msg> {
         self.effects.iter_mut().filter_map(|effect| match effect {
             Effect::Send { msg, .. } => Some(msg),
@@ -297,22 +131,22 @@ impl<'a, P: Process> Context<'a, P> {
         })
     }
 
-    /// Sets a timer to run out after `after` on the process's own clock, in place of the one of that name.
+    /// Sets a timer on the monotonic clock, replacing its previous deadline if it is pending.
     pub fn set_timer(&mut self, timer: P::Timer, after: Span) {
         self.effects.push(Effect::SetTimer { timer, after });
     }
 
-    /// Unsets a timer.
+    /// Cancels a timer if it is pending.
     pub fn cancel_timer(&mut self, timer: P::Timer) {
         self.effects.push(Effect::CancelTimer { timer });
     }
 
-    /// Changes the disk. A crash before the next [`Context::fsync`] undoes it.
+    /// Buffers a change to the disk. A crash before the next [`Self::fsync`] loses it.
     pub fn write(&mut self, write: <P::Disk as Disk>::Write) {
         self.effects.push(Effect::Write(write));
     }
 
-    /// Makes all writes so far lasting. What is sent after this is sent only once they are.
+    /// Makes all buffered writes durable before any later effect, such as a send.
     pub fn fsync(&mut self) {
         self.effects.push(Effect::Fsync);
     }
@@ -331,7 +165,7 @@ impl<'a, P: Process> Context<'a, P> {
         self.send(to, msg);
     }
 
-    /// Tells the trace which rule fired or what changed.
+    /// Records a decision or a state change in the trace.
     pub fn note(&mut self, note: P::Note) {
         self.effects.push(Effect::Note(note));
     }
@@ -346,23 +180,158 @@ impl<'a, P: Process> Context<'a, P> {
         self.effects.push(Effect::Complete { id, outcome });
     }
 
-    /// Crashes the process at this point of its step: a failpoint, for a lab that chooses the exact moment of a crash.
+    /// A failpoint: crashes the process here, and discards the step's later effects.
     pub fn crash(&mut self) {
         self.effects.push(Effect::Crash);
     }
 }
 
-/// What travels between the processes of protocol `P`.
+/// An output of a step. The simulator applies effects in order once the handler has returned.
+///
+/// Each variant is documented at the [`Context`] method of the same name.
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+pub enum Effect<Msg, Timer, Write, Note, Op, Outcome> {
+    Send { to: ProcessId, msg: Msg },
+    SetTimer { timer: Timer, after: Span },
+    CancelTimer { timer: Timer },
+    Write(Write),
+    Fsync,
+    Note(Note),
+    Invoke { id: OpId, op: Op },
+    Complete { id: OpId, outcome: Outcome },
+    Crash,
+}
+
+/// [`Effect`] with the types of process `P`.
+pub type EffectOf<P> = Effect<
+    <P as Process>::Msg,
+    <P as Process>::Timer,
+    <<P as Process>::Disk as Disk>::Write,
+    <P as Process>::Note,
+    <P as Process>::Op,
+    <P as Process>::Outcome,
+>;
+
+/// The state that survives a crash.
+///
+/// The simulator owns it. A process changes it with [`Context::write`], and makes the changes durable with
+/// [`Context::fsync`].
+pub trait Disk: Clone + Default {
+    /// One atomic change.
+    type Write: Clone + Debug + Hash;
+
+    /// Makes a write durable. Faults only ever lose the latest writes, so there are no gaps in the sequence.
+    fn apply(&mut self, write: &Self::Write);
+
+    /// Called for each write that a crash discards. Override it only for state that a real system wouldn't keep on
+    /// disk, such as counters that model TCP connections.
+    fn lose(&mut self, _write: &Self::Write) {}
+
+    /// Erases the disk. Override it for the same kind of state as [`Self::on_write_lost`].
+    fn wipe(&mut self) {
+        *self = Self::default();
+    }
+
+    /// See [`Process::bytes`].
+    fn bytes(&self) -> usize {
+        size_of_val(self)
+    }
+}
+
+/// A configured cluster: its processes, their links, and their invariants.
+pub trait Protocol: Clone {
+    /// One type for all servers and clients, usually an enum.
+    type Process: Process;
+    type Monitor: Monitor<Self::Process>;
+
+    /// Every timer by name. If one has several names, actions accept them all and the first is shown.
+    const TIMERS: &'static [(&'static str, <Self::Process as Process>::Timer)] = &[];
+
+    /// Returns the number of servers and clients together.
+    fn population(&self) -> u8;
+
+    /// Returns the contents of a process's disk at the start of the run.
+    fn disk(&self, _id: ProcessId) -> <Self::Process as Process>::Disk {
+        Default::default()
+    }
+
+    /// Builds a process from its disk.
+    fn boot(&self, id: ProcessId, disk: &<Self::Process as Process>::Disk) -> Self::Process;
+
+    /// Creates the monitor for a new run.
+    fn monitor(&self) -> Self::Monitor;
+
+    /// Whether the topology links two processes. Must be symmetric.
+    fn linked(&self, a: ProcessId, b: ProcessId) -> bool;
+
+    /// Returns the process at position `index`, in id order, among those that currently have `role`. Crashed processes
+    /// are `None` in `processes`.
+    fn find(&self, role: &str, index: u8, processes: &[Option<Self::Process>]) -> Option<ProcessId>;
+
+    /// Replaces the roles that `op` refers to with process ids. Returns `None` if it refers to no role.
+    ///
+    /// # Errors
+    /// Passes on the error from `resolve` if no process has such a role.
+    fn meant(
+        _op: &OpOf<Self>,
+        _resolve: &dyn Fn(&Target) -> Result<ProcessId, Refused>,
+    ) -> Result<Option<OpOf<Self>>, Refused> {
+        Ok(None)
+    }
+
+    /// Returns the name by which a [`MessageSelector`](crate::MessageSelector) can match this message.
+    fn kind(_message: &<Self::Process as Process>::Msg) -> &'static str {
+        "message"
+    }
+
+    /// Returns the timer with this name in [`Self::TIMERS`].
+    fn timer_named(name: &str) -> Option<<Self::Process as Process>::Timer> {
+        Self::TIMERS.iter().find(|(candidate, _)| *candidate == name).map(|(_, timer)| *timer)
+    }
+}
+
+/// Checks invariants across all processes after every step.
+///
+/// A monitor is cloned into each checkpoint, so keep it small and its checks incremental.
+pub trait Monitor<P: Process>: Clone {
+    /// A violated invariant, with the evidence.
+    type Violation: Clone + Debug + Hash;
+
+    /// Called after process `id` has taken a step or crashed. Pushes any new violations; one that persists should be
+    /// reported only once.
+    fn observe(&mut self, at: Time, id: ProcessId, processes: &[Option<P>], violations: &mut Vec<Self::Violation>);
+
+    /// Called after each [`Self::observe`], for invariants that hold only when the network is quiet. `undelivered`
+    /// yields the messages in flight or in an inbox.
+    fn observe_network<'m>(
+        &mut self,
+        _id: ProcessId,
+        _processes: &[Option<P>],
+        _undelivered: impl Iterator<Item = &'m P::Msg>,
+        _violations: &mut Vec<Self::Violation>,
+    ) where
+        P::Msg: 'm,
+    {
+    }
+
+    /// Called when a process is paused or resumed, but not when a crash ends its pause.
+    fn pauses(&mut self, _at: Time, _id: ProcessId, _is_paused: bool, _processes: &[Option<P>]) {}
+
+    /// Called when a message enters the inbox of a paused or slow process, and again when it leaves because the process
+    /// handles it or crashes.
+    fn waits(&mut self, _at: Time, _id: ProcessId, _message: &P::Msg, _is_queued: bool) {}
+
+    /// See [`Process::bytes`].
+    fn bytes(&self) -> usize {
+        size_of_val(self)
+    }
+}
+
+// Shorthands for the associated types of a protocol.
 pub type MsgOf<P> = <<P as Protocol>::Process as Process>::Msg;
-/// The timers of the processes of protocol `P`.
 pub type TimerOf<P> = <<P as Protocol>::Process as Process>::Timer;
-/// The disk of the processes of protocol `P`.
 pub type DiskOf<P> = <<P as Protocol>::Process as Process>::Disk;
-/// What the processes of protocol `P` tell the trace.
 pub type NoteOf<P> = <<P as Protocol>::Process as Process>::Note;
-/// What the processes of protocol `P` can be asked for.
 pub type OpOf<P> = <<P as Protocol>::Process as Process>::Op;
-/// What operations of protocol `P` come to.
 pub type OutcomeOf<P> = <<P as Protocol>::Process as Process>::Outcome;
-/// A broken rule of protocol `P`.
 pub type ViolationOf<P> = <<P as Protocol>::Monitor as Monitor<<P as Protocol>::Process>>::Violation;

@@ -1,5 +1,7 @@
-//! What is due when. Entries may be out of date (a message that a cut has killed, a timer set anew):
-//! who takes one out checks it.
+//! The priority queue of future work.
+//!
+//! Entries are never cancelled. One becomes stale when its message is dropped or its timer is reset, and the event loop
+//! skips it.
 
 use core::cmp::Ordering;
 use std::collections::BinaryHeap;
@@ -7,52 +9,49 @@ use std::collections::BinaryHeap;
 use crate::id::{MsgId, ProcessId};
 use crate::time::Time;
 
-/// The order in which things happen: by time, then in the order in which they were asked for.
-pub(crate) type Key = (Time, u64);
+/// The due time and a unique sequence number, which breaks ties in scheduling order.
+pub(crate) type QueueKey = (Time, u64);
 
-/// Something that is due.
 #[derive(Clone, Copy, Debug)]
-pub(crate) enum Due {
-    /// A message arrives.
+pub(crate) enum Task {
     Arrival(MsgId),
-    /// A process's timer runs out; the number is its place in the process's table.
+    /// The process's timer with this index in its table expires.
     Timer(ProcessId, u8),
-    /// A process that has let inputs wait is done with the first of them.
-    Work(ProcessId),
+    /// A slow or just resumed process handles the next input in its inbox.
+    Inbox(ProcessId),
 }
 
-/// The queue. No two keys are the same, so the order is total.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Queue {
     heap: BinaryHeap<Entry>,
-    keys: u64,
+    last_seq: u64,
 }
 
 #[derive(Clone, Copy, Debug)]
 struct Entry {
-    key: Key,
-    due: Due,
+    key: QueueKey,
+    task: Task,
 }
 
 impl Queue {
-    /// A key for something due at this time, after everything else asked for so far for that time.
-    pub(crate) fn key(&mut self, at: Time) -> Key {
-        self.keys += 1;
-        (at, self.keys)
+    /// Returns a new key that sorts after all existing keys for that time.
+    pub(crate) fn next_key(&mut self, at: Time) -> QueueKey {
+        self.last_seq += 1;
+        (at, self.last_seq)
     }
 
     #[inline]
-    pub(crate) fn push(&mut self, key: Key, due: Due) {
-        self.heap.push(Entry { key, due });
+    pub(crate) fn push(&mut self, key: QueueKey, task: Task) {
+        self.heap.push(Entry { key, task });
     }
 
-    /// How many bytes a clone takes.
+    /// Returns the size of a clone.
     pub(crate) fn bytes(&self) -> usize {
         self.heap.len() * size_of::<Entry>()
     }
 
-    pub(crate) fn peek(&self) -> Option<(Key, Due)> {
-        self.heap.peek().map(|entry| (entry.key, entry.due))
+    pub(crate) fn peek(&self) -> Option<(QueueKey, Task)> {
+        self.heap.peek().map(|entry| (entry.key, entry.task))
     }
 
     #[inline]
@@ -61,12 +60,12 @@ impl Queue {
     }
 }
 
-/// By key alone, the earliest greatest, because the standard heap gives out the greatest.
+/// Reverses the order of keys, because [`BinaryHeap`] is a max-heap.
 impl Ord for Entry {
     fn cmp(&self, other: &Self) -> Ordering {
-        // As one number, keys are compared without a branch, which the processor would guess wrong every other time.
-        let number = |(at, nth): Key| u128::from(at.0) << 64 | u128::from(nth);
-        number(other.key).cmp(&number(self.key))
+        // Comparing a single integer avoids a branch that would be mispredicted half of the time.
+        let pack = |(at, seq): QueueKey| u128::from(at.0) << 64 | u128::from(seq);
+        pack(other.key).cmp(&pack(self.key))
     }
 }
 

@@ -1,16 +1,15 @@
-//! A run that is played once, forwards, without a trace or checkpoints: for searches through many runs.
+//! A faster, forward-only run without a trace or checkpoints, for searches that try many seeds.
 
-use crate::action::Scheduled;
-use crate::draw::Chance;
+use crate::action::{Scheduled, sort_script};
 use crate::event::Event;
 use crate::network::Network;
 use crate::process::{OpOf, Protocol};
+use crate::rng::Chance;
 use crate::time::Time;
-use crate::timeline::in_order;
 use crate::trace::Trace;
 use crate::world::{Setup, World};
 
-/// The same run as a [`Timeline`](crate::Timeline) plays, of which only the outcomes are recorded.
+/// Plays the same run as a [`Timeline`](crate::Timeline), but records only its [outcomes](Self::outcomes).
 pub struct UntracedRun<P: Protocol> {
     setup: Setup<P>,
     script: Vec<Scheduled<OpOf<P>>>,
@@ -21,23 +20,22 @@ pub struct UntracedRun<P: Protocol> {
 impl<P: Protocol> UntracedRun<P> {
     /// Starts every process. The arguments are those of [`Timeline::new`](crate::Timeline::new).
     pub fn new(protocol: P, seed: u64, network: Network, script: Vec<Scheduled<OpOf<P>>>) -> Self {
-        let (setup, mut trace) = (Setup { protocol, chance: Chance::new(seed), network }, Trace::of_outcomes());
+        let setup = Setup { protocol, rng: Chance::new(seed), network };
+        let mut trace = Trace::outcomes_only();
         let world = World::new(&setup, &mut trace);
-        Self { setup, script: in_order(script), trace, world }
+        Self { setup, script: sort_script(script), trace, world }
     }
 
-    /// Plays up to and including a moment.
+    /// Simulates up to and including `to`.
     pub fn run_to(&mut self, to: Time) {
-        while self.world.step(&self.setup, &self.script, to, &mut self.trace) {}
-        self.world.pass_to(to);
+        while self.world.run_next(&self.setup, &self.script, to, &mut self.trace) {}
+        self.world.advance_time_to(to);
     }
 
-    /// Returns the protocol with its settings.
     pub fn protocol(&self) -> &P {
         &self.setup.protocol
     }
 
-    /// Returns the current state.
     pub fn world(&self) -> &World<P> {
         &self.world
     }

@@ -101,7 +101,7 @@ impl fmt::Display for Predicate {
             Self::ElectionsAtMost(count) => write!(f, "{count} or fewer epochs with a leader"),
             Self::ElectionsAtLeast(count) => write!(f, "{count} or more epochs with a leader"),
             Self::CrashesAtMost(count) => write!(f, "{count} or fewer crashes"),
-            Self::MajorityLinked(true) => f.write_str("somebody can reach a majority"),
+            Self::MajorityLinked(true) => f.write_str("some node can reach a majority"),
             Self::MajorityLinked(false) => f.write_str("nobody can reach a majority"),
             Self::PromisesHold(true) => f.write_str("every promise holds"),
             Self::PromisesHold(false) => f.write_str("a promise is broken"),

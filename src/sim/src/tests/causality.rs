@@ -1,37 +1,41 @@
-//! Happens-before, against its definition.
+//! Causes and happens-before. The scans are compared with a brute-force implementation of the definition.
 
-use super::random::script;
-use super::toy::{Op, Toy, ask, at, finished, ms, p, timeline};
-use crate::{Action, Event, EventId, EventKind as K, ProcessId, Trace};
 use proptest::prelude::*;
 
-/// Every edge of the definition, one event at a time.
+use super::helpers::{at, finished_run, ms, node, request, single_event, timeline};
+use super::random::script;
+use super::toy::{Msg, Op, Toy};
+use crate::{Action, Event, EventId, EventKind, ProcessId, Trace};
+
+/// Whether the definition has a direct edge from `a` to `b`.
 fn is_edge(a: &Event<Toy>, b: &Event<Toy>) -> bool {
-    let at = |event: &Event<Toy>| match event.kind {
-        K::Dropped { .. } | K::Duplicated { .. } | K::Waits { .. } | K::Violated(_) => None,
+    let process = |event: &Event<Toy>| match event.kind {
+        EventKind::Dropped { .. } | EventKind::Duplicated { .. } | EventKind::Waits { .. } | EventKind::Violated(_) => {
+            None
+        }
         _ => event.process,
     };
     let message = |event: &Event<Toy>| match event.kind {
-        K::Sent { id, .. }
-        | K::Delayed { id, .. }
-        | K::Waits { id, .. }
-        | K::Delivered { id, .. }
-        | K::Dropped { id, .. } => Some(id),
-        K::Duplicated { copy, .. } => Some(copy),
+        EventKind::Sent { id, .. }
+        | EventKind::Delayed { id, .. }
+        | EventKind::Waits { id, .. }
+        | EventKind::Delivered { id, .. }
+        | EventKind::Dropped { id, .. } => Some(id),
+        EventKind::Duplicated { copy, .. } => Some(copy),
         _ => None,
     };
     let is_original = match b.kind {
-        K::Duplicated { sent, .. } => sent == a.id,
+        EventKind::Duplicated { sent, .. } => sent == a.id,
         _ => false,
     };
-    at(a).is_some() && at(a) == at(b)
+    process(a).is_some() && process(a) == process(b)
         || message(a).is_some() && message(a) == message(b)
         || b.cause == Some(a.id)
         || is_original
 }
 
-/// The past of each event by closure over the edges.
-fn closure(trace: &Trace<Toy>) -> Vec<Vec<bool>> {
+/// Computes each event's past as the transitive closure of the edges.
+fn transitive_pasts(trace: &Trace<Toy>) -> Vec<Vec<bool>> {
     let events: Vec<_> = trace.iter().collect();
     let mut pasts: Vec<Vec<bool>> = Vec::new();
     for (b, event) in events.iter().enumerate() {
@@ -39,7 +43,7 @@ fn closure(trace: &Trace<Toy>) -> Vec<Vec<bool>> {
         for a in 0..b {
             if is_edge(events[a], event) {
                 past[a] = true;
-                past.iter_mut().zip(&pasts[a]).for_each(|(mine, theirs)| *mine |= theirs);
+                past.iter_mut().zip(&pasts[a]).for_each(|(is_in_past, is_inherited)| *is_in_past |= is_inherited);
             }
         }
         pasts.push(past);
@@ -51,17 +55,17 @@ proptest! {
     #![proptest_config(ProptestConfig { cases: 16, failure_persistence: None, ..ProptestConfig::default() })]
 
     #[test]
-    fn past_and_future_are_what_the_edges_make_them(seed in 0_u64..8, script in script()) {
+    fn past_and_future_match_the_transitive_closure(seed in 0_u64..8, script in script()) {
         let mut run = timeline(seed, &script);
         run.seek(ms(250));
         let trace = run.trace();
-        let pasts = closure(trace);
+        let pasts = transitive_pasts(trace);
         for event in trace.iter().step_by(7) {
             let (past, future) = (trace.past(event.id), trace.future(event.id));
             for other in trace.iter() {
-                let (here, there) = (event.id.0 as usize, other.id.0 as usize);
-                prop_assert_eq!(past.contains(other.id), pasts[here][there], "{:?} before {:?}", other, event);
-                prop_assert_eq!(future.contains(other.id), pasts[there][here], "{:?} after {:?}", other, event);
+                let (event_index, other_index) = (event.id.0 as usize, other.id.0 as usize);
+                prop_assert_eq!(past.contains(other.id), pasts[event_index][other_index], "{:?} before {:?}", other, event);
+                prop_assert_eq!(future.contains(other.id), pasts[other_index][event_index], "{:?} after {:?}", other, event);
             }
             prop_assert_eq!(past.len(), past.iter().count());
         }
@@ -69,24 +73,53 @@ proptest! {
 }
 
 #[test]
-fn a_request_has_no_part_in_what_happens_elsewhere_before_a_message_can_get_there() {
-    let run = finished(1, &[at(100, ask(0, Op::Keep(1)))]);
+fn a_request_affects_other_processes_only_through_messages() {
+    let run = finished_run(1, &[at(100, request(0, Op::AddSynced(1)))]);
     let trace = run.trace();
-    let request = trace.iter().find(|event| matches!(event.kind, K::Requested { .. })).unwrap();
+    let request = trace.iter().find(|event| matches!(event.kind, EventKind::Requested { .. })).unwrap();
     let future = trace.future(request.id);
     let elsewhere = |event: &&Event<Toy>| event.process != Some(ProcessId(0)) && future.contains(event.id);
     let first = trace.iter().find(elsewhere).unwrap();
-    assert!(matches!(first.kind, K::Delivered { from: ProcessId(0), .. }), "{first:?}");
+    assert!(matches!(first.kind, EventKind::Delivered { from: ProcessId(0), .. }), "{first:?}");
     assert!(future.contains(trace.iter().next_back().unwrap().id) && !future.contains(request.id));
 }
 
 #[test]
-fn who_is_cut_off_is_in_nobodys_future_until_the_heal() {
-    let run = finished(1, &[at(100, Action::Isolate(p(0)))]);
+fn an_isolated_process_does_not_affect_the_others() {
+    let run = finished_run(1, &[at(100, Action::Isolate(node(0)))]);
     let trace = run.trace();
     let last = trace.iter().rfind(|event| event.process == Some(ProcessId(1))).unwrap();
     let past = trace.past(last.id);
-    let late =
+    let is_after_isolation =
         |id: EventId| trace.get(id).is_some_and(|event| event.at > ms(110) && event.process == Some(ProcessId(0)));
-    assert!(!past.is_empty() && !past.iter().any(late));
+    assert!(!past.is_empty() && !past.iter().any(is_after_isolation));
+}
+
+#[test]
+fn causes_lead_from_a_pong_back_to_the_start_of_the_run() {
+    let run = finished_run(1, &[]);
+    let is_pong = |event: &&Event<Toy>| matches!(event.kind, EventKind::Sent { message: Msg::Pong(1), .. });
+    let pong = run.trace().iter().find(is_pong).unwrap();
+    let kinds: Vec<_> = run.trace().causes(pong.id).map(|event| event.kind.clone()).collect();
+    assert!(
+        matches!(
+            kinds[..],
+            [
+                EventKind::Sent { .. },
+                EventKind::Delivered { .. },
+                EventKind::Sent { .. },
+                EventKind::TimerFired { .. },
+                EventKind::Started
+            ]
+        ),
+        "{kinds:?}"
+    );
+}
+
+#[test]
+fn a_violation_is_caused_by_the_step_that_broke_the_invariant() {
+    let run = finished_run(5, &[at(100, request(1, Op::Corrupt))]);
+    let violation = single_event(run.trace(), |event| matches!(event.kind, EventKind::Violated(_)));
+    let request = single_event(run.trace(), |event| matches!(event.kind, EventKind::Requested { .. }));
+    assert_eq!((violation.at, violation.cause, violation.process), (ms(100), Some(request.id), Some(ProcessId(1))));
 }

@@ -1,9 +1,9 @@
-//! The branches of a timeline: they form a tree, can be named, compared and deleted.
+//! Listing, switching, naming, comparing and deleting the branches of a timeline.
 
 use super::{BRANCHES_MAX, Branch, Timeline};
+use crate::error::Refused;
 use crate::id::EventId;
 use crate::process::Protocol;
-use crate::refused::Refused;
 use crate::time::Time;
 use crate::trace::Trace;
 
@@ -11,17 +11,16 @@ use crate::trace::Trace;
 pub const BRANCH_NAME_MAX: usize = 64;
 
 impl<P: Protocol> Timeline<P> {
-    /// The branches as (index of the parent, time of the fork). The first is the original run, its own parent.
+    /// Returns each branch's parent index and fork time. Branch 0 is the original run, and is its own parent.
     pub fn branches(&self) -> impl Iterator<Item = (usize, Time)> {
-        self.branches.iter().map(|branch| (branch.parent, branch.fork))
+        self.branches.iter().map(|branch| (branch.parent, branch.forked_at))
     }
 
-    /// Which branch is looked at.
     pub fn current(&self) -> usize {
         self.current
     }
 
-    /// Looks at another branch, at the same moment or at its frontier if that is earlier.
+    /// Moves the cursor to another branch, at the same time or at that branch's frontier if it is earlier.
     ///
     /// # Panics
     /// If there is no such branch.
@@ -29,24 +28,23 @@ impl<P: Protocol> Timeline<P> {
         assert!(branch < self.branches.len(), "there are {} branches", self.branches.len());
         let now = self.now();
         self.current = branch;
-        self.past = None;
+        self.past_world = None;
         self.seek(now.min(self.frontier()));
     }
 
-    /// The record of a branch, from the start of the run up to its frontier.
+    /// Returns a branch's trace up to its frontier.
     pub fn trace_of(&self, branch: usize) -> Option<&Trace<P>> {
         Some(&self.branches.get(branch)?.trace)
     }
 
-    /// What a branch is called, if somebody gave it a name.
     pub fn name(&self, branch: usize) -> Option<&str> {
         self.branches.get(branch)?.name.as_deref()
     }
 
-    /// Gives a branch a name, or takes it away.
+    /// Sets or clears a branch's name.
     ///
     /// # Errors
-    /// If there is no such branch or the name is longer than [`BRANCH_NAME_MAX`].
+    /// If there is no such branch, or the name is longer than [`BRANCH_NAME_MAX`].
     pub fn set_name(&mut self, branch: usize, name: Option<String>) -> Result<(), Refused> {
         if name.as_ref().is_some_and(|name| name.len() > BRANCH_NAME_MAX) {
             return Err(Refused::NameTooLong);
@@ -55,11 +53,10 @@ impl<P: Protocol> Timeline<P> {
         Ok(())
     }
 
-    /// Deletes a branch. What branched off from it stays, as branches of its parent: they share the past up to their
-    /// forks all the same. The branches after it move up by one.
+    /// Deletes a branch. Its children become children of its parent, and higher indexes shift down by one.
     ///
     /// # Errors
-    /// The original run and the branch that is looked at can't be deleted.
+    /// If there is no such branch, or it is the original or the current one.
     pub fn delete(&mut self, branch: usize) -> Result<(), Refused> {
         if branch >= self.branches.len() {
             return Err(Refused::NoSuchBranch);
@@ -70,33 +67,34 @@ impl<P: Protocol> Timeline<P> {
         if branch == self.current {
             return Err(Refused::BranchInView);
         }
-        let Branch { parent, fork, .. } = self.branches.remove(branch);
+        let Branch { parent, forked_at, .. } = self.branches.remove(branch);
         for other in &mut self.branches {
             if other.parent == branch {
-                // A fork that lay on the deleted branch's own part is, seen from the grandparent, where that began.
-                (other.parent, other.fork) = (parent, other.fork.min(fork));
+                // The child diverges from its new parent no later than the deleted branch did.
+                other.parent = parent;
+                other.forked_at = other.forked_at.min(forked_at);
             }
             other.parent -= usize::from(other.parent > branch);
         }
         self.current -= usize::from(self.current > branch);
-        self.checkpoints.forget(branch);
+        self.checkpoints.remove_branch(branch);
         Ok(())
     }
 
-    /// The number of the first event at which two branches differ; one of them may have nothing more there. `None` if
-    /// they are the same as far as both have been simulated.
+    /// Returns the first event at which two branches differ, which may exist in only one of them. Returns `None` if
+    /// they agree as far as both have been simulated.
     ///
     /// # Panics
-    /// If there is no such branch.
+    /// If either branch doesn't exist.
     pub fn first_difference(&self, a: usize, b: usize) -> Option<EventId> {
         let (a, b) = (&self.branches[a], &self.branches[b]);
-        let both_until = a.tip.now().min(b.tip.now());
+        let common_frontier = a.frontier_world.now().min(b.frontier_world.now());
         let id = a.trace.first_difference(&b.trace)?;
-        let happened = |branch: &Branch<P>| branch.trace.get(id).is_some_and(|event| event.at <= both_until);
-        (happened(a) || happened(b)).then_some(id)
+        let has_event = |branch: &Branch<P>| branch.trace.get(id).is_some_and(|event| event.at <= common_frontier);
+        (has_event(a) || has_event(b)).then_some(id)
     }
 
-    pub(super) fn has_room_for_a_branch(&self) -> Result<(), Refused> {
+    pub(super) fn check_branch_limit(&self) -> Result<(), Refused> {
         if self.branches.len() < BRANCHES_MAX { Ok(()) } else { Err(Refused::TooManyBranches) }
     }
 }

@@ -1,36 +1,36 @@
-//! Checkpoints: worlds of the past, kept so that a look back replays little, in a bounded number of bytes.
+//! Snapshots of past worlds, which keep rewinding fast within a memory budget.
 
 use crate::process::Protocol;
 use crate::time::Time;
 use crate::world::World;
 
-/// The most bytes that the checkpoints of a timeline take, all its branches together, as far as
-/// [`World::bytes`] knows. The first checkpoint, at time zero, is kept whatever it takes.
+/// The memory budget for the checkpoints of all branches, as estimated by [`World::bytes`]. The first and the newest
+/// checkpoint are kept even if they exceed it.
 pub const CHECKPOINT_BYTES_MAX: usize = 32 << 20;
 
-/// The fewest events between two checkpoints. To replay so many takes well below a millisecond.
-pub const CHECKPOINT_EVENTS: u32 = 2_048;
+/// The minimum number of events between checkpoints. Replaying that many takes well under a millisecond.
+pub const CHECKPOINT_INTERVAL_MIN: u32 = 2_048;
 
-/// A world of so many bytes is copied about as fast as one event happens, so a large world waits for so many more
-/// events: copying takes a small share of the time, and a replay no more than some ten times what a copy takes.
+/// A large world waits one event per this many bytes before its next checkpoint. That keeps cloning a small part of the
+/// running time, and a replay within about ten times the cost of a clone.
 const BYTES_PER_EVENT: usize = 32;
 
-/// The checkpoints of all branches, in the order of making.
+/// The checkpoints of all branches, in order of creation.
 pub(super) struct Checkpoints<P: Protocol> {
-    kept: Vec<Checkpoint<P>>,
+    entries: Vec<Checkpoint<P>>,
     bytes: usize,
     bytes_max: usize,
-    /// The fewest events between two.
-    events_min: u32,
+    interval_min: u32,
 }
 
 struct Checkpoint<P: Protocol> {
     world: Box<World<P>>,
     bytes: usize,
+    /// The branches whose history includes this world.
     branches: BranchSet,
 }
 
-/// Branches as bits; there are at most [`super::BRANCHES_MAX`].
+/// A bit set of branch indexes, which are below [`super::BRANCHES_MAX`].
 #[derive(Clone, Copy, PartialEq, Eq)]
 struct BranchSet(u64);
 
@@ -39,7 +39,7 @@ impl BranchSet {
         Self(1 << branch)
     }
 
-    const fn has(self, branch: usize) -> bool {
+    const fn contains(self, branch: usize) -> bool {
         self.0 >> branch & 1 == 1
     }
 
@@ -47,11 +47,11 @@ impl BranchSet {
         Self(self.0 | 1 << branch)
     }
 
-    const fn meets(self, other: Self) -> bool {
+    const fn intersects(self, other: Self) -> bool {
         self.0 & other.0 != 0
     }
 
-    /// Takes a branch out; those after it move up by one.
+    /// Removes a branch, and shifts higher indexes down by one.
     const fn without(self, branch: usize) -> Self {
         let before = self.0 & ((1 << branch) - 1);
         let after = self.0 >> branch >> 1 << branch;
@@ -60,108 +60,121 @@ impl BranchSet {
 }
 
 impl<P: Protocol> Checkpoints<P> {
-    /// The first checkpoint, of branch 0.
     pub(super) fn new(first: World<P>) -> Self {
-        let mut checkpoints =
-            Self { kept: Vec::new(), bytes: 0, bytes_max: CHECKPOINT_BYTES_MAX, events_min: CHECKPOINT_EVENTS };
-        checkpoints.keep(0, first);
+        let mut checkpoints = Self {
+            entries: Vec::new(),
+            bytes: 0,
+            bytes_max: CHECKPOINT_BYTES_MAX,
+            interval_min: CHECKPOINT_INTERVAL_MIN,
+        };
+        checkpoints.insert(0, first);
         checkpoints
     }
 
-    /// Makes one of a branch's frontier. If all take too many bytes, others go. Says after how many events the next
-    /// is to be made.
-    pub(super) fn add(&mut self, branch: usize, tip: &World<P>) -> u32 {
-        let bytes = self.keep(branch, tip.clone());
-        self.thin();
-        tip.events().saturating_add(self.interval(bytes))
+    /// Checkpoints a branch's frontier, evicting others if necessary. Returns the event count at which the next
+    /// checkpoint is due.
+    pub(super) fn add(&mut self, branch: usize, world: &World<P>) -> u32 {
+        let bytes = self.insert(branch, world.clone());
+        self.evict_to_budget();
+        world.events().saturating_add(self.interval(bytes))
     }
 
-    /// The last one of a branch that does not lie after this moment.
-    pub(super) fn last_until(&self, branch: usize, at: Time) -> &World<P> {
-        let fitting = self.kept.iter().filter(|kept| kept.branches.has(branch) && kept.world.now() <= at);
-        &fitting.max_by_key(|kept| kept.world.events()).expect("the first checkpoint is at time zero").world
+    /// Returns a branch's latest checkpoint at or before `at`.
+    pub(super) fn latest_until(&self, branch: usize, at: Time) -> &World<P> {
+        let candidates = self
+            .entries
+            .iter()
+            .filter(|checkpoint| checkpoint.branches.contains(branch) && checkpoint.world.now() <= at);
+        &candidates
+            .max_by_key(|checkpoint| checkpoint.world.events())
+            .expect("the first checkpoint is at time zero")
+            .world
     }
 
-    /// A new branch has the checkpoints of its parent up to the fork.
+    /// Shares the parent's checkpoints up to the fork with a new branch.
     pub(super) fn fork(&mut self, parent: usize, branch: usize, events: u32) {
-        for kept in &mut self.kept {
-            if kept.branches.has(parent) && kept.world.events() <= events {
-                kept.branches = kept.branches.with(branch);
+        for checkpoint in &mut self.entries {
+            if checkpoint.branches.contains(parent) && checkpoint.world.events() <= events {
+                checkpoint.branches = checkpoint.branches.with(branch);
             }
         }
     }
 
-    /// A branch is gone, and those after it have moved up by one.
-    pub(super) fn forget(&mut self, branch: usize) {
-        for kept in &mut self.kept {
-            kept.branches = kept.branches.without(branch);
+    /// Drops the checkpoints that only this branch used, and renumbers the later branches.
+    pub(super) fn remove_branch(&mut self, branch: usize) {
+        for checkpoint in &mut self.entries {
+            checkpoint.branches = checkpoint.branches.without(branch);
         }
-        self.kept.retain(|kept| kept.branches != BranchSet(0));
-        self.bytes = self.kept.iter().map(|kept| kept.bytes).sum();
+        self.entries.retain(|checkpoint| checkpoint.branches != BranchSet(0));
+        self.bytes = self.entries.iter().map(|checkpoint| checkpoint.bytes).sum();
     }
 
-    /// Keeps within other limits from now on.
-    pub(super) fn limit(&mut self, bytes_max: usize, events_min: u32) {
-        (self.bytes_max, self.events_min) = (bytes_max, events_min);
-        self.thin();
+    pub(super) fn set_limits(&mut self, bytes_max: usize, interval_min: u32) {
+        self.bytes_max = bytes_max;
+        self.interval_min = interval_min;
+        self.evict_to_budget();
     }
 
-    /// How many events are to lie between two checkpoints of worlds of this size.
+    /// Returns the number of events between checkpoints for a world of this size.
     pub(super) fn interval(&self, bytes: usize) -> u32 {
-        u32::try_from(bytes / BYTES_PER_EVENT).unwrap_or(u32::MAX).max(self.events_min)
+        u32::try_from(bytes / BYTES_PER_EVENT).unwrap_or(u32::MAX).max(self.interval_min)
     }
 
     pub(super) fn bytes(&self) -> usize {
         self.bytes
     }
 
-    /// After how many events each checkpoint of a branch stands.
+    /// Returns the event count of each of a branch's checkpoints, in ascending order.
     #[cfg(test)]
-    pub(super) fn of(&self, branch: usize) -> Vec<u32> {
-        let mut events: Vec<_> =
-            self.kept.iter().filter(|kept| kept.branches.has(branch)).map(|kept| kept.world.events()).collect();
+    pub(super) fn event_counts(&self, branch: usize) -> Vec<u32> {
+        let mut events: Vec<_> = self
+            .entries
+            .iter()
+            .filter(|checkpoint| checkpoint.branches.contains(branch))
+            .map(|checkpoint| checkpoint.world.events())
+            .collect();
         events.sort_unstable();
         events
     }
 
-    fn keep(&mut self, branch: usize, world: World<P>) -> usize {
+    /// Stores a checkpoint and returns its size.
+    fn insert(&mut self, branch: usize, world: World<P>) -> usize {
         let bytes = world.bytes();
         self.bytes += bytes;
-        self.kept.push(Checkpoint { world: Box::new(world), bytes, branches: BranchSet::only(branch) });
+        self.entries.push(Checkpoint { world: Box::new(world), bytes, branches: BranchSet::only(branch) });
         bytes
     }
 
-    /// Drops checkpoints until the limit is kept, each time the one that is missed least for its age.
-    fn thin(&mut self) {
+    fn evict_to_budget(&mut self) {
         while self.bytes > self.bytes_max {
-            let Some(place) = self.least_missed() else { return };
-            self.bytes -= self.kept.remove(place).bytes;
+            let Some(index) = self.eviction_candidate() else { return };
+            self.bytes -= self.entries.remove(index).bytes;
         }
     }
 
-    /// The checkpoint whose gap to the one before it, which a replay would have to cross if it were gone, is the
-    /// smallest in proportion to how far back it lies. Never the first of all, nor the newest.
-    fn least_missed(&self) -> Option<usize> {
-        let newest = self.kept.last()?.world.events();
-        let score = |place: usize| {
-            let checkpoint = &self.kept[place];
+    /// Picks the checkpoint whose gap to its predecessor is smallest relative to its age, so that checkpoints thin out
+    /// towards the past. Never picks the first or the newest.
+    fn eviction_candidate(&self) -> Option<usize> {
+        let newest = self.entries.last()?.world.events();
+        let score = |index: usize| {
+            let checkpoint = &self.entries[index];
             let events = checkpoint.world.events();
-            let before = self.kept[..place]
+            let previous = self.entries[..index]
                 .iter()
                 .rev()
-                .find(|other| other.branches.meets(checkpoint.branches) && other.world.events() <= events);
-            let gap = events - before.map_or(0, |before| before.world.events());
-            // Compared as fractions, with integers: gap / age.
+                .find(|other| other.branches.intersects(checkpoint.branches) && other.world.events() <= events);
+            let gap = events - previous.map_or(0, |previous| previous.world.events());
             (u64::from(gap), u64::from(newest.abs_diff(events)) + 1)
         };
-        let smaller = |a: (u64, u64), b: (u64, u64)| a.0 * b.1 < b.0 * a.1;
-        let mut least: Option<(usize, (u64, u64))> = None;
-        for place in 1..self.kept.len().saturating_sub(1) {
-            let score = score(place);
-            if least.is_none_or(|(_, least)| smaller(score, least)) {
-                least = Some((place, score));
+        // Compare the fractions gap / age by cross-multiplying.
+        let is_lower = |(gap, age): (u64, u64), (other_gap, other_age): (u64, u64)| gap * other_age < other_gap * age;
+        let mut lowest: Option<(usize, (u64, u64))> = None;
+        for index in 1..self.entries.len().saturating_sub(1) {
+            let score = score(index);
+            if lowest.is_none_or(|(_, lowest)| is_lower(score, lowest)) {
+                lowest = Some((index, score));
             }
         }
-        least.map(|(place, _)| place)
+        lowest.map(|(index, _)| index)
     }
 }

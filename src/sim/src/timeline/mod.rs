@@ -1,239 +1,227 @@
-//! A run that can be played, rewound and acted on, with all its branches.
+//! A run that can be played, rewound and branched.
 //!
-//! A branch has a *frontier*: how far it has been simulated. The *cursor* is the moment that is looked
-//! at. Looking at the past restores the nearest checkpoint and replays from there without recording.
-//! Acting in the past starts a branch there; the old future stays as it was. Checkpoints are bounded in bytes and
-//! thinned with age, so the far past takes a longer replay than the near one.
+//! Each branch has been simulated up to its *frontier*. The *cursor* is the time currently being viewed. Seeking past
+//! the frontier simulates further, while seeking back restores a checkpoint and replays from there. Applying an action
+//! before the frontier forks a new branch and leaves the old one intact.
 
 mod branches;
 mod checkpoints;
 
-use crate::action::{Action, By, Scheduled};
-use crate::draw::Chance;
+use crate::action::{Action, By, Scheduled, sort_script};
+use crate::error::Refused;
 use crate::id::EventId;
 use crate::network::Network;
 use crate::process::{OpOf, Protocol};
-use crate::refused::Refused;
+use crate::rng::Chance;
 use crate::time::{Span, Time};
 use crate::trace::Trace;
 use crate::world::{Setup, World};
 use checkpoints::Checkpoints;
 
 pub use branches::BRANCH_NAME_MAX;
-pub use checkpoints::{CHECKPOINT_BYTES_MAX, CHECKPOINT_EVENTS};
+pub use checkpoints::{CHECKPOINT_BYTES_MAX, CHECKPOINT_INTERVAL_MIN};
 
-/// The most branches of a timeline.
+/// The maximum number of branches. Checkpoints track them in a 64-bit set.
 pub const BRANCHES_MAX: usize = 64;
 
-/// A run with its branches, looked at from one moment of one of them.
+/// A tree of runs that share a start, with a cursor on one branch.
 pub struct Timeline<P: Protocol> {
     setup: Setup<P>,
+    /// The initial script, from which each new branch takes its future actions.
     script: Vec<Scheduled<OpOf<P>>>,
     end: Time,
     branches: Vec<Branch<P>>,
     current: usize,
     checkpoints: Checkpoints<P>,
-    /// The world at the cursor, if that lies before the frontier.
-    past: Option<World<P>>,
+    /// The world at the cursor, or `None` if the cursor is at the frontier.
+    past_world: Option<World<P>>,
 }
 
 struct Branch<P: Protocol> {
     name: Option<String>,
     parent: usize,
-    fork: Time,
-    /// In order of (time, author). The part before [`World::scripted`] of the tip never changes.
+    forked_at: Time,
+    /// Sorted by time and initiator. The part that has been applied never changes.
     script: Vec<Scheduled<OpOf<P>>>,
     trace: Trace<P>,
-    /// The world at the frontier.
-    tip: World<P>,
-    /// After how many events the next checkpoint is made.
+    frontier_world: World<P>,
+    /// The event count at which the next checkpoint is due.
     next_checkpoint: u32,
 }
 
-/// A script in order of time, the lesson's actions before the reader's. Scripts are short and mostly in order
-/// as they come, and a sort of the standard library weighs 6 KB in the page's WASM.
-pub(crate) fn in_order<O>(script: Vec<Scheduled<O>>) -> Vec<Scheduled<O>> {
-    let mut ordered: Vec<Scheduled<O>> = Vec::with_capacity(script.len());
-    for next in script {
-        let place = ordered.partition_point(|other| (other.at, other.by) <= (next.at, next.by));
-        ordered.insert(place, next);
-    }
-    ordered
-}
-
 impl<P: Protocol> Timeline<P> {
-    /// A run at time zero: every process has started and what the script does at time zero has happened.
-    /// The script need not be in order; what it does at one moment happens in the order given there,
-    /// the lesson's actions before the reader's. Nothing is simulated past `end`.
+    /// Starts every process and applies the script's actions for time zero. Nothing is ever simulated past `end`.
+    ///
+    /// The script may be unsorted. Actions with the same time and initiator keep their order.
     ///
     /// # Panics
-    /// If the protocol has more than [`crate::world::PROCESSES_MAX`] processes.
+    /// If the protocol has more than [`crate::limits::PROCESSES_MAX`] processes.
     pub fn new(protocol: P, seed: u64, network: Network, script: Vec<Scheduled<OpOf<P>>>, end: Time) -> Self {
-        let script = in_order(script);
-        let setup = Setup { protocol, chance: Chance::new(seed), network };
+        let script = sort_script(script);
+        let setup = Setup { protocol, rng: Chance::new(seed), network };
         let mut trace = Trace::new();
-        let tip = World::new(&setup, &mut trace);
-        let mut checkpoints = Checkpoints::new(tip.clone());
+        let frontier_world = World::new(&setup, &mut trace);
+        let mut checkpoints = Checkpoints::new(frontier_world.clone());
         let mut root = Branch {
             name: None,
             parent: 0,
-            fork: Time::ZERO,
+            forked_at: Time::ZERO,
             script: script.clone(),
             trace,
-            next_checkpoint: tip.events() + CHECKPOINT_EVENTS,
-            tip,
+            next_checkpoint: frontier_world.events() + CHECKPOINT_INTERVAL_MIN,
+            frontier_world,
         };
         root.run_to(&setup, Time::ZERO, 0, &mut checkpoints);
-        Self { setup, script, end, branches: vec![root], current: 0, checkpoints, past: None }
+        Self { setup, script, end, branches: vec![root], current: 0, checkpoints, past_world: None }
     }
 
-    /// From now on lets the checkpoints of all branches together take at most so many bytes, and makes one each so
-    /// many events at most, instead of [`CHECKPOINT_BYTES_MAX`] and [`CHECKPOINT_EVENTS`].
-    pub fn limit_checkpoints(&mut self, bytes_max: usize, events_min: u32) {
-        self.checkpoints.limit(bytes_max, events_min);
+    /// Overrides [`CHECKPOINT_BYTES_MAX`] and [`CHECKPOINT_INTERVAL_MIN`].
+    pub fn limit_checkpoints(&mut self, bytes_max: usize, interval_min: u32) {
+        self.checkpoints.set_limits(bytes_max, interval_min);
         for branch in &mut self.branches {
-            branch.next_checkpoint = branch.tip.events().saturating_add(events_min);
+            branch.next_checkpoint = branch.frontier_world.events().saturating_add(interval_min);
         }
     }
 
-    /// How many bytes the checkpoints take, as far as [`World::bytes`] knows.
+    /// Estimates the memory that all checkpoints use.
     pub fn checkpoint_bytes(&self) -> usize {
         self.checkpoints.bytes()
     }
 
-    /// The protocol with its settings.
     pub fn protocol(&self) -> &P {
         &self.setup.protocol
     }
 
-    /// The moment that is looked at.
+    /// Returns the time at the cursor.
     pub fn now(&self) -> Time {
         self.world().now()
     }
 
-    /// How far this branch has been simulated.
+    /// Returns the time up to which the current branch has been simulated.
     pub fn frontier(&self) -> Time {
-        self.branch().tip.now()
+        self.branch().frontier_world.now()
     }
 
-    /// Where the run ends.
     pub fn end(&self) -> Time {
         self.end
     }
 
-    /// The state of everything at the cursor.
+    /// Returns the state at the cursor.
     pub fn world(&self) -> &World<P> {
-        self.past.as_ref().unwrap_or(&self.branch().tip)
+        self.past_world.as_ref().unwrap_or(&self.branch().frontier_world)
     }
 
-    /// The state of everything at the frontier of this branch.
     pub fn tip(&self) -> &World<P> {
-        &self.branch().tip
+        &self.branch().frontier_world
     }
 
-    /// The record of this branch, from the start of the run up to the frontier.
+    /// Returns the current branch's trace. It extends to the frontier, which may be past the cursor.
     pub fn trace(&self) -> &Trace<P> {
         &self.branch().trace
     }
 
-    /// This branch's script with all that the reader did: a run started with it goes the same way.
+    /// Returns the current branch's script, including the reader's actions. It reproduces the branch exactly.
     pub fn script(&self) -> &[Scheduled<OpOf<P>>] {
         &self.branch().script
     }
 
-    /// Looks at another moment, after all that happens in it. Simulates on if it lies past the frontier.
-    /// Times past the end mean the end; a run that has hit a limit stands still at that moment.
+    /// Moves the cursor to `to`, after all events of that instant, simulating further if necessary.
+    ///
+    /// The cursor stops early at the end of the run, or where the run hit a limit.
     pub fn seek(&mut self, to: Time) {
         let to = to.min(self.end);
         let branch = &mut self.branches[self.current];
-        if to >= branch.tip.now() {
-            self.past = None;
+        if to >= branch.frontier_world.now() {
+            self.past_world = None;
             branch.run_to(&self.setup, to, self.current, &mut self.checkpoints);
             return;
         }
-        let checkpoint = self.checkpoints.last_until(self.current, to);
-        let reached = self.past.take().filter(|world| (checkpoint.now()..=to).contains(&world.now()));
-        let mut world = reached.unwrap_or_else(|| World::clone(checkpoint));
-        while world.step(&self.setup, &branch.script, to, &mut branch.trace) {}
-        world.pass_to(to);
-        self.past = Some(world);
+        let checkpoint = self.checkpoints.latest_until(self.current, to);
+        // Continue from the cursor if that is closer than the checkpoint.
+        let cursor_world = self.past_world.take().filter(|world| (checkpoint.now()..=to).contains(&world.now()));
+        let mut world = cursor_world.unwrap_or_else(|| World::clone(checkpoint));
+        while world.run_next(&self.setup, &branch.script, to, &mut branch.trace) {}
+        world.advance_time_to(to);
+        self.past_world = Some(world);
     }
 
     /// Replays the world just before and just after the step that an event belongs to, without moving the cursor.
     /// Time alone can't tell them apart from other steps: a process that resumes takes many in one instant.
     pub fn worlds_around(&self, event: EventId, at: Time) -> [World<P>; 2] {
-        let (branch, earlier) = (self.branch(), at - Span(1));
-        let mut world = World::clone(self.checkpoints.last_until(self.current, earlier));
+        let branch = self.branch();
+        let earlier = at - Span(1);
+        let mut world = World::clone(self.checkpoints.latest_until(self.current, earlier));
         let mut trace = branch.trace.prefix(world.events() as usize);
-        while at > earlier && world.step(&self.setup, &branch.script, earlier, &mut trace) {}
+        while at > earlier && world.run_next(&self.setup, &branch.script, earlier, &mut trace) {}
         loop {
             let before = world.clone();
-            if !world.step(&self.setup, &branch.script, at, &mut trace) || world.events() > event.0 {
+            if !world.run_next(&self.setup, &branch.script, at, &mut trace) || world.events() > event.0 {
                 return [before, world];
             }
         }
     }
 
-    /// Does something at the cursor, as the reader, after all that has happened there. Returns its event.
-    /// Before the frontier this starts a branch and looks at that; the old future is kept.
+    /// Applies a reader's action at the cursor, and returns its event. If the cursor is before the frontier, this forks
+    /// a new branch and switches to it.
     ///
     /// # Errors
-    /// Why it can't be done now. Nothing has changed then.
+    /// If the action isn't possible now. The timeline is then unchanged.
     pub fn act(&mut self, action: Action<OpOf<P>>) -> Result<EventId, Refused> {
-        self.world().check(&self.setup, &action)?;
+        self.world().check_action(&self.setup, &action)?;
         if self.now() >= self.end {
             return Err(Refused::Ended);
         }
-        if self.past.is_some() {
+        if self.past_world.is_some() {
             self.fork()?;
         }
         let branch = &mut self.branches[self.current];
-        let at = branch.tip.now();
-        let event = EventId(branch.tip.events());
-        branch.script.insert(branch.tip.scripted(), Scheduled { at, by: By::Reader, action });
+        let at = branch.frontier_world.now();
+        let event = EventId(branch.frontier_world.events());
+        branch.script.insert(branch.frontier_world.script_position(), Scheduled { at, by: By::Reader, action });
         branch.run_to(&self.setup, at, self.current, &mut self.checkpoints);
         Ok(event)
     }
 
-    /// When the next thing happens after the cursor; `None` if nothing does before the end.
+    /// Returns the time of the first event after the cursor, or `None` if there is none before the end.
     pub fn next_event_time(&mut self) -> Option<Time> {
         let now = self.now();
         let branch = &mut self.branches[self.current];
         let recorded = branch.trace.first_after(now).map(|event| event.at);
-        recorded.or_else(|| branch.tip.next_due(&branch.script)).filter(|&at| at <= self.end)
+        recorded.or_else(|| branch.frontier_world.next_due(&branch.script)).filter(|&at| at <= self.end)
     }
 
-    /// When the last thing happened before the cursor; `None` at the start.
+    /// Returns the time of the last event before the cursor, or `None` at the start.
     pub fn previous_event_time(&self) -> Option<Time> {
         self.trace().last_before(self.now()).map(|event| event.at)
     }
 
-    /// After how many events each checkpoint of this branch stands.
+    /// Returns the event count of each checkpoint of the current branch.
     #[cfg(test)]
     pub(crate) fn checkpoints(&self) -> Vec<u32> {
-        self.checkpoints.of(self.current)
+        self.checkpoints.event_counts(self.current)
     }
 
     fn branch(&self) -> &Branch<P> {
         &self.branches[self.current]
     }
 
-    /// Starts a branch at the cursor and looks at it.
+    /// Creates a branch at the cursor and switches to it.
     fn fork(&mut self) -> Result<(), Refused> {
-        self.has_room_for_a_branch()?;
-        let tip = self.past.take().expect("only the past is forked");
-        let old = &self.branches[self.current];
-        let (fork, events) = (tip.now(), tip.events());
-        let done = &old.script[..tip.scripted()];
-        let to_come = self.script.iter().filter(|scheduled| scheduled.at > fork);
+        self.check_branch_limit()?;
+        let frontier_world = self.past_world.take().expect("the cursor is before the frontier");
+        let parent = &self.branches[self.current];
+        let forked_at = frontier_world.now();
+        let events = frontier_world.events();
+        let applied = &parent.script[..frontier_world.script_position()];
+        let upcoming = self.script.iter().filter(|scheduled| scheduled.at > forked_at);
         let branch = Branch {
             name: None,
             parent: self.current,
-            fork,
-            script: done.iter().chain(to_come).cloned().collect(),
-            trace: old.trace.prefix(events as usize),
-            next_checkpoint: events.saturating_add(self.checkpoints.interval(tip.bytes())),
-            tip,
+            forked_at,
+            script: applied.iter().chain(upcoming).cloned().collect(),
+            trace: parent.trace.prefix(events as usize),
+            next_checkpoint: events.saturating_add(self.checkpoints.interval(frontier_world.bytes())),
+            frontier_world,
         };
         self.checkpoints.fork(self.current, self.branches.len(), events);
         self.current = self.branches.len();
@@ -243,13 +231,13 @@ impl<P: Protocol> Timeline<P> {
 }
 
 impl<P: Protocol> Branch<P> {
-    /// Simulates on up to and with this moment. `number` is the branch's own.
-    fn run_to(&mut self, setup: &Setup<P>, to: Time, number: usize, checkpoints: &mut Checkpoints<P>) {
-        while self.tip.step(setup, &self.script, to, &mut self.trace) {
-            if self.tip.events() >= self.next_checkpoint {
-                self.next_checkpoint = checkpoints.add(number, &self.tip);
+    /// Simulates up to and including `to`. `index` is this branch's index in the timeline.
+    fn run_to(&mut self, setup: &Setup<P>, to: Time, index: usize, checkpoints: &mut Checkpoints<P>) {
+        while self.frontier_world.run_next(setup, &self.script, to, &mut self.trace) {
+            if self.frontier_world.events() >= self.next_checkpoint {
+                self.next_checkpoint = checkpoints.add(index, &self.frontier_world);
             }
         }
-        self.tip.pass_to(to);
+        self.frontier_world.advance_time_to(to);
     }
 }

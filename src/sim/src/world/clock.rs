@@ -1,86 +1,85 @@
-//! A process's own clock, which may run fast or slow, and its time of day, which may also jump.
+//! A process's monotonic clock, which can drift, and its wall clock, which can also jump.
 
 use crate::time::{Span, Time};
 
-/// The most that a clock may gain or lose, in µs a second (parts per million): it runs at half to one and a half
-/// times the true speed. Real clocks drift by some 200 ppm.
+/// The largest drift in either direction, which gives 0.5 to 1.5 times the true speed. Real clocks drift by about 200
+/// ppm.
 pub const DRIFT_MAX: i32 = 500_000;
 
-/// The furthest that a time of day may jump at once, in µs: an hour, as when a summer time was got wrong.
+/// The largest jump of a wall clock: one hour, as in a daylight saving mistake.
 pub const STEP_MAX: i64 = 3_600_000_000;
 
-const MILLION: u32 = 1_000_000;
+const PICOS_PER_MICRO: u32 = 1_000_000;
 
-/// A clock. It never goes back and loses nothing when its speed changes: what is less than a µs is kept.
+/// Maps true time to a process's local time.
+///
+/// Fractions of a microsecond are carried over when the drift changes, so rounding errors don't accumulate.
 #[derive(Clone, Copy, Debug, Default)]
 pub(super) struct Clock {
-    /// When its speed last changed.
-    since: Time,
-    /// What it showed then, in µs and millionths of them.
-    shown: Time,
-    millionths: u32,
-    /// What it gains on the true time, in parts per million.
-    drift: i32,
-    /// The time of day less the clock, in µs.
-    stepped: i64,
+    /// The true time of the last change of drift.
+    base_time: Time,
+    /// The monotonic reading at `base_time`.
+    base_reading: Time,
+    /// The fractional part of that reading, in picoseconds.
+    base_picos: u32,
+    drift_ppm: i32,
+    /// The wall clock minus the monotonic clock.
+    wall_offset_us: i64,
 }
 
 impl Clock {
-    /// What it gains on the true time, in parts per million.
-    pub(super) fn drift(&self) -> i32 {
-        self.drift
+    pub(super) fn drift_ppm(&self) -> i32 {
+        self.drift_ppm
     }
 
-    /// What it shows at a moment.
-    pub(super) fn shows(&self, at: Time) -> Time {
-        let passed = at.since(self.since);
-        if self.drift == 0 {
-            return self.shown + passed;
+    /// Returns the monotonic reading at the true time `at`.
+    pub(super) fn read(&self, at: Time) -> Time {
+        let elapsed = at.since(self.base_time);
+        if self.drift_ppm == 0 {
+            return self.base_reading + elapsed;
         }
-        self.shown + Span(saturated(self.millionths_in(passed) / u128::from(MILLION)))
+        self.base_reading + Span(saturate_to_u64(self.local_picos(elapsed) / u128::from(PICOS_PER_MICRO)))
     }
 
-    /// The time of day at a moment, in µs.
-    pub(super) fn wall(&self, at: Time) -> i64 {
-        i64::try_from(self.shows(at).0).unwrap_or(i64::MAX).saturating_add(self.stepped)
+    pub(super) fn read_wall_us(&self, at: Time) -> i64 {
+        i64::try_from(self.read(at).0).unwrap_or(i64::MAX).saturating_add(self.wall_offset_us)
     }
 
-    /// The first moment at which it shows a time that is still to come.
-    pub(super) fn when(&self, shows: Time) -> Time {
-        let to_pass = shows.since(self.shown);
-        if self.drift == 0 {
-            return self.since + to_pass;
+    /// Returns the earliest true time at which the clock has reached a future `reading`.
+    pub(super) fn true_time_of(&self, reading: Time) -> Time {
+        let local_elapsed = reading.since(self.base_reading);
+        if self.drift_ppm == 0 {
+            return self.base_time + local_elapsed;
         }
-        let millionths = u128::from(to_pass.0) * u128::from(MILLION);
-        let left = millionths.saturating_sub(u128::from(self.millionths));
-        self.since + Span(saturated(left.div_ceil(u128::from(self.speed()))))
+        let picos = u128::from(local_elapsed.0) * u128::from(PICOS_PER_MICRO);
+        let remaining_picos = picos.saturating_sub(u128::from(self.base_picos));
+        self.base_time + Span(saturate_to_u64(remaining_picos.div_ceil(u128::from(self.rate()))))
     }
 
-    /// From now on it runs at another speed.
-    pub(super) fn set_drift(&mut self, now: Time, drift: i32) {
-        debug_assert!(drift.abs() <= DRIFT_MAX, "a clock runs on");
-        let rest = self.millionths_in(now.since(self.since)) % u128::from(MILLION);
-        let millionths = u32::try_from(rest).expect("a rest is less than what it is a rest of");
-        *self = Self { since: now, shown: self.shows(now), millionths, drift, ..*self };
+    pub(super) fn set_drift(&mut self, now: Time, drift_ppm: i32) {
+        debug_assert!(drift_ppm.abs() <= DRIFT_MAX, "the drift was validated");
+        let remainder = self.local_picos(now.since(self.base_time)) % u128::from(PICOS_PER_MICRO);
+        let base_picos = u32::try_from(remainder).expect("the remainder is below a million");
+        *self = Self { base_time: now, base_reading: self.read(now), base_picos, drift_ppm, ..*self };
     }
 
-    /// Its time of day jumps.
-    pub(super) fn step(&mut self, by: i64) {
-        self.stepped = self.stepped.saturating_add(by);
+    /// Makes the wall clock jump.
+    pub(super) fn step(&mut self, us: i64) {
+        self.wall_offset_us = self.wall_offset_us.saturating_add(us);
     }
 
-    /// What it gains in a true span, with what it had of a µs, in millionths of a µs.
-    fn millionths_in(&self, passed: Span) -> u128 {
-        u128::from(passed.0) * u128::from(self.speed()) + u128::from(self.millionths)
+    /// Returns the local picoseconds since `base_reading`, after `elapsed` of true time.
+    fn local_picos(&self, elapsed: Span) -> u128 {
+        u128::from(elapsed.0) * u128::from(self.rate()) + u128::from(self.base_picos)
     }
 
-    /// How many millionths of a µs it gains in a true µs.
-    fn speed(&self) -> u32 {
-        MILLION.saturating_add_signed(self.drift)
+    /// Returns the local picoseconds per true microsecond.
+    fn rate(&self) -> u32 {
+        PICOS_PER_MICRO.saturating_add_signed(self.drift_ppm)
     }
 }
 
-fn saturated(us: u128) -> u64 {
+fn saturate_to_u64(us: u128) -> u64 {
     u64::try_from(us).unwrap_or(u64::MAX)
 }
 
@@ -91,46 +90,49 @@ mod tests {
     #[test]
     fn a_clock_without_drift_shows_the_true_time() {
         let clock = Clock::default();
-        assert_eq!((clock.shows(Time(17)), clock.when(Time(17)), clock.wall(Time(17))), (Time(17), Time(17), 17));
+        assert_eq!(
+            (clock.read(Time(17)), clock.true_time_of(Time(17)), clock.read_wall_us(Time(17))),
+            (Time(17), Time(17), 17)
+        );
     }
 
     #[test]
-    fn a_clock_gains_what_its_drift_says_and_keeps_fractions_over_changes() {
+    fn fractions_of_a_microsecond_survive_changes_of_drift() {
         let mut clock = Clock::default();
         for at in 0..3_000_000 {
-            // A change at each µs to one of two speeds, half of the time each.
+            // Alternate between two rates every millisecond.
             if at % 1_000 == 0 {
                 clock.set_drift(Time(at), if at % 2_000 == 0 { 1 } else { 3 });
             }
         }
-        assert_eq!(clock.shows(Time(3_000_000)), Time(3_000_006), "2 ppm on average over 3 s, to the µs");
+        assert_eq!(clock.read(Time(3_000_000)), Time(3_000_006), "2 ppm on average over 3 s, to the µs");
     }
 
     #[test]
-    fn a_timer_runs_out_at_the_first_moment_at_which_the_clock_shows_its_time() {
-        for drift in [-DRIFT_MAX, -333_333, -1, 0, 1, 7, 123_456, DRIFT_MAX] {
+    fn true_time_of_returns_the_earliest_time_with_that_reading() {
+        for drift_ppm in [-DRIFT_MAX, -333_333, -1, 0, 1, 7, 123_456, DRIFT_MAX] {
             let mut clock = Clock::default();
-            clock.set_drift(Time(11), drift);
-            clock.set_drift(Time(1_000), drift / 2);
-            for shows in (1_500..5_000).map(Time) {
-                let at = clock.when(shows);
-                assert!(clock.shows(at) >= shows && clock.shows(Time(at.0 - 1)) < shows, "{drift} {shows}");
+            clock.set_drift(Time(11), drift_ppm);
+            clock.set_drift(Time(1_000), drift_ppm / 2);
+            for reading in (1_500..5_000).map(Time) {
+                let at = clock.true_time_of(reading);
+                assert!(clock.read(at) >= reading && clock.read(Time(at.0 - 1)) < reading, "{drift_ppm} {reading}");
             }
-            assert!((1..9_999).all(|at| clock.shows(Time(at)) <= clock.shows(Time(at + 1))), "it never goes back");
+            assert!((1..9_999).all(|at| clock.read(Time(at)) <= clock.read(Time(at + 1))), "the clock is monotonic");
         }
     }
 
     #[test]
-    fn a_time_of_day_jumps_and_the_clock_does_not() {
+    fn a_step_moves_only_the_wall_clock() {
         let mut clock = Clock::default();
         clock.step(-STEP_MAX);
-        assert_eq!((clock.wall(Time(5)), clock.shows(Time(5))), (5 - STEP_MAX, Time(5)));
+        assert_eq!((clock.read_wall_us(Time(5)), clock.read(Time(5))), (5 - STEP_MAX, Time(5)));
     }
 
     #[test]
-    fn the_end_of_time_is_not_passed() {
+    fn readings_saturate_instead_of_overflowing() {
         let mut clock = Clock::default();
         clock.set_drift(Time(1), DRIFT_MAX);
-        assert_eq!((clock.shows(Time(u64::MAX)), clock.wall(Time(u64::MAX))), (Time(u64::MAX), i64::MAX));
+        assert_eq!((clock.read(Time(u64::MAX)), clock.read_wall_us(Time(u64::MAX))), (Time(u64::MAX), i64::MAX));
     }
 }

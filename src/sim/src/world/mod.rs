@@ -1,100 +1,83 @@
-//! The whole state of a run at one moment, and the rules by which the next thing happens to it.
+//! The complete state of a run at one instant, and the event loop that advances it.
 //!
-//! A world is a value: a clone of it is a checkpoint. It never looks at the trace that it writes, so
-//! that a replay without recording goes the same way.
+//! Each turn of the loop takes whichever is due first:
+//!
+//! - a scripted action, which `resolve` validates and `apply` carries out, or
+//! - a queued message or timer, which `inbox` hands to its process for a `step`.
+//!
+//! A world is a plain value, so a clone is a checkpoint. Its behaviour never depends on the trace that it writes, so a
+//! replay is identical whether or not it records.
 
-mod act;
+mod apply;
 mod clock;
 mod inbox;
-mod look;
+mod inspect;
 mod resolve;
 mod slot;
 mod step;
 
 pub use clock::{DRIFT_MAX, STEP_MAX};
-pub use look::ArmedTimer;
+pub use inspect::ArmedTimer;
 
 use crate::action::{Action, By, Scheduled};
-use crate::draw::Chance;
-use crate::event::{Event, EventKind, EventKindOf, Limit};
-use crate::flight::Flights;
+use crate::error::Refused;
+use crate::event::{Event, EventKind, EventKindOf};
 use crate::id::{EventId, ProcessId};
+use crate::in_flight::InFlightMessages;
+use crate::limits::{EVENTS_MAX, EVENTS_PER_INSTANT_MAX, IN_FLIGHT_MAX, Limit, PROCESSES_MAX};
 use crate::links::Links;
 use crate::network::Network;
 use crate::process::{EffectOf, Monitor, MsgOf, OpOf, Protocol};
-use crate::queue::{Due, Key, Queue};
-use crate::refused::Refused;
+use crate::queue::{Queue, QueueKey, Task};
+use crate::rng::Chance;
 use crate::time::{Span, Time};
 use crate::trace::Trace;
 use slot::ProcessSlot;
 
-/// The most events of one instant. No honest moment has so many: the fullest are those in which a stalled process goes
-/// on and handles all that has waited, and in which the answers arrive.
-pub const EVENTS_PER_INSTANT_MAX: u32 = 100_000;
-
-/// The most events of a run. A ten-minute run of five servers has about 300,000; an event takes some
-/// 100 to 150 bytes, so that a trace stays below 150 MB.
-pub const EVENTS_MAX: u32 = 1_000_000;
-
-/// The most messages on their way at once. Honest runs have a few hundred at most, and [`NETWORK_FULL`] when a stalled
-/// process answers all that has waited. It also keeps checkpoints small.
-pub const IN_FLIGHT_MAX: u32 = 8_192;
-
-/// From so many messages on their way on, a process that works off its inbox takes [`WORK`] for each input: it can't
-/// send faster than the network takes.
-pub const NETWORK_FULL: u32 = IN_FLIGHT_MAX / 2;
-
-/// The most processes of a run, servers and clients together. Links grow with the square of it.
-pub const PROCESSES_MAX: u8 = 200;
-
-/// The most inputs that wait for one process. The network drops the messages that come then, as it does when a machine's
-/// receive buffer is full. Timers and requests from outside are few, and always have room.
-pub const INBOX_MAX: u32 = 4_096;
-
-/// What handling one input takes a slow process, for each unit of its slowness.
+/// The unit of `ms_per_input` in [`Action::Slow`].
 pub const WORK: Span = Span::from_millis(1);
 
-/// What stays the same over a whole run.
+/// The parts of a run that never change, and so stay out of checkpoints.
 #[derive(Clone)]
 pub(crate) struct Setup<P: Protocol> {
     pub(crate) protocol: P,
-    pub(crate) chance: Chance,
+    pub(crate) rng: Chance,
     pub(crate) network: Network,
 }
 
-/// The state of a run at one moment.
+/// The state of every process, disk, clock and link at one instant.
 #[derive(Clone)]
 pub struct World<P: Protocol> {
     now: Time,
+    /// The volatile state of each process; `None` while it is down.
     processes: Vec<Option<P::Process>>,
     slots: Vec<ProcessSlot<P>>,
-    in_flight: Flights<MsgOf<P>>,
+    in_flight: InFlightMessages<MsgOf<P>>,
     links: Links,
     queue: Queue,
     monitor: P::Monitor,
-    halted: Option<Limit>,
-    /// How much of the script has been done.
-    scripted: usize,
-    events: u32,
+    halted_by: Option<Limit>,
+    /// The index of the next action in the script.
+    script_position: usize,
+    event_count: u32,
     events_this_instant: u32,
-    messages: u32,
-    /// When somebody last duplicated a message, and how many times in that moment.
-    copied_at: Time,
-    copied_then: u32,
-    /// Empty between steps; kept for their capacity.
+    message_count: u32,
+    /// The time of the latest injected duplicate, and the number injected in that instant. They key its random latency.
+    last_duplicate_at: Time,
+    duplicate_count: u32,
+    /// Scratch buffers, which are empty between steps and kept to avoid allocations.
     effects: Vec<EffectOf<P::Process>>,
     violations: Vec<<P::Monitor as Monitor<P::Process>>::Violation>,
 }
 
-/// What happens next.
+/// The source of the event loop's next piece of work.
 enum Next {
     Scripted,
-    Queued(Key, Due),
+    Queued(QueueKey, Task),
 }
 
-/// Moving it on.
 impl<P: Protocol> World<P> {
-    /// A world in which every process has just started, at time zero, in the order of ids.
+    /// Boots and starts every process at time zero, in id order.
     pub(crate) fn new(setup: &Setup<P>, trace: &mut Trace<P>) -> Self {
         let population = setup.protocol.population();
         assert!(population <= PROCESSES_MAX, "a run has at most {PROCESSES_MAX} processes, not {population}");
@@ -104,100 +87,102 @@ impl<P: Protocol> World<P> {
         let mut world = Self {
             now: Time::ZERO,
             processes: (0..population).map(boot).collect(),
-            in_flight: Flights::default(),
+            in_flight: InFlightMessages::default(),
             links: Links::new(population, &setup.network, &|a, b| setup.protocol.linked(a, b)),
             queue: Queue::default(),
             monitor: setup.protocol.monitor(),
-            halted: None,
-            scripted: 0,
-            events: 0,
+            halted_by: None,
+            script_position: 0,
+            event_count: 0,
             events_this_instant: 0,
-            messages: 0,
-            copied_at: Time::ZERO,
-            copied_then: 0,
+            message_count: 0,
+            last_duplicate_at: Time::ZERO,
+            duplicate_count: 0,
             effects: Vec::new(),
             violations: Vec::new(),
             slots,
         };
         for id in (0..population).map(ProcessId) {
             let root = world.emit(trace, Some(id), None, || EventKind::Started);
-            world.react(setup, trace, id, root, step::Input::Start);
+            world.run_step(setup, trace, id, root, step::Input::Start);
         }
         world
     }
 
-    /// How much of the script has been done: where an action of this moment would be put in.
-    pub(crate) fn scripted(&self) -> usize {
-        self.scripted
+    /// Returns the number of scripted actions applied so far, which is where a new action belongs in the script.
+    pub(crate) fn script_position(&self) -> usize {
+        self.script_position
     }
 
-    /// When the next thing happens, if anything is to come.
+    /// Returns the time of the next action or task, if there is one.
     pub(crate) fn next_due(&mut self, script: &[Scheduled<OpOf<P>>]) -> Option<Time> {
-        match self.next(script)? {
-            Next::Scripted => Some(script[self.scripted].at),
+        match self.peek_next(script)? {
+            Next::Scripted => Some(script[self.script_position].at),
             Next::Queued((at, _), _) => Some(at),
         }
     }
 
-    /// Lets the next thing happen, if it happens no later than `until`. Says whether it did.
-    pub(crate) fn step(
+    /// Runs the next action or task if it is due by `until`, and returns whether it did.
+    pub(crate) fn run_next(
         &mut self,
         setup: &Setup<P>,
         script: &[Scheduled<OpOf<P>>],
         until: Time,
         trace: &mut Trace<P>,
     ) -> bool {
-        let Some(next) = self.next(script) else { return false };
+        let Some(next) = self.peek_next(script) else { return false };
         let at = match next {
-            Next::Scripted => script[self.scripted].at,
+            Next::Scripted => script[self.script_position].at,
             Next::Queued((at, _), _) => at,
         };
         if at > until {
             return false;
         }
-        self.pass_to(at);
+        self.advance_time_to(at);
         if let Some(limit) = self.limit_reached() {
             self.emit(trace, None, None, || EventKind::Halted(limit));
-            self.halted = Some(limit);
+            self.halted_by = Some(limit);
             return false;
         }
         match next {
             Next::Scripted => {
-                let scheduled = &script[self.scripted];
-                self.scripted += 1;
-                self.act(setup, trace, scheduled);
+                let scheduled = &script[self.script_position];
+                self.script_position += 1;
+                self.apply_action(setup, trace, scheduled);
             }
-            Next::Queued(_, due) => {
+            Next::Queued(_, task) => {
                 self.queue.pop();
-                match due {
-                    Due::Arrival(id) => self.arrive(setup, trace, id),
-                    Due::Timer(who, place) => self.run_out(setup, trace, who, place),
-                    Due::Work(who) => self.work(setup, trace, who),
+                match task {
+                    Task::Arrival(id) => self.on_message_arrived(setup, trace, id),
+                    Task::Timer(process, timer_index) => self.on_timer_expired(setup, trace, process, timer_index),
+                    Task::Inbox(process) => self.handle_next_input(setup, trace, process),
                 }
             }
         }
         true
     }
 
-    /// Lets time pass in which nothing happens. In a halted world time stands still.
-    pub(crate) fn pass_to(&mut self, at: Time) {
+    /// Advances the time without running anything. Has no effect once the run has halted.
+    pub(crate) fn advance_time_to(&mut self, at: Time) {
         debug_assert!(at >= self.now, "time never goes back");
-        if at > self.now && self.halted.is_none() {
+        if at > self.now && self.halted_by.is_none() {
             self.now = at;
             self.events_this_instant = 0;
         }
     }
 
-    /// Whether an action can be done now.
-    pub(crate) fn check(&self, setup: &Setup<P>, action: &Action<OpOf<P>>) -> Result<(), Refused> {
-        self.halted.map_or(Ok(()), |limit| Err(Refused::Halted(limit)))?;
+    /// Checks that an action is possible now, without applying it.
+    pub(crate) fn check_action(&self, setup: &Setup<P>, action: &Action<OpOf<P>>) -> Result<(), Refused> {
+        if let Some(limit) = self.halted_by {
+            return Err(Refused::Halted(limit));
+        }
         self.resolve(setup, action).map(drop)
     }
 
     fn limit_reached(&self) -> Option<Limit> {
         if self.events_this_instant >= EVENTS_PER_INSTANT_MAX {
             Some(Limit::EventsInOneInstant)
-        } else if self.events >= EVENTS_MAX {
+        } else if self.event_count >= EVENTS_MAX {
             Some(Limit::EventsInAll)
         } else if self.in_flight.count() > IN_FLIGHT_MAX {
             Some(Limit::MessagesInFlight)
@@ -206,58 +191,60 @@ impl<P: Protocol> World<P> {
         }
     }
 
-    /// What happens next. At one moment: the lesson's actions, all that is queued, the reader's actions.
-    fn next(&mut self, script: &[Scheduled<OpOf<P>>]) -> Option<Next> {
-        if self.halted.is_some() {
+    /// Within an instant, the order is: the lesson's actions, queued tasks, the reader's actions.
+    fn peek_next(&mut self, script: &[Scheduled<OpOf<P>>]) -> Option<Next> {
+        if self.halted_by.is_some() {
             return None;
         }
-        let queued = self.next_queued();
-        let scripted = script.get(self.scripted).map(|scheduled| match scheduled.by {
+        let queued = self.peek_queue();
+        let action_key = script.get(self.script_position).map(|scheduled| match scheduled.by {
             By::Lesson => (scheduled.at, 0),
             By::Reader => (scheduled.at, u64::MAX),
         });
-        match (scripted, queued) {
-            (Some(scripted), Some((key, due))) if key < scripted => Some(Next::Queued(key, due)),
+        match (action_key, queued) {
+            (Some(action_key), Some((key, task))) if key < action_key => Some(Next::Queued(key, task)),
             (Some(_), _) => Some(Next::Scripted),
-            (None, queued) => queued.map(|(key, due)| Next::Queued(key, due)),
+            (None, queued) => queued.map(|(key, task)| Next::Queued(key, task)),
         }
     }
 
-    /// The first entry of the queue that is not out of date. Drops those before it.
-    fn next_queued(&mut self) -> Option<(Key, Due)> {
+    /// Discards stale tasks from the front of the queue, and returns the first live one without removing it.
+    fn peek_queue(&mut self) -> Option<(QueueKey, Task)> {
         loop {
-            let (key, due) = self.queue.peek()?;
-            let current = match due {
-                Due::Arrival(id) => self.in_flight.get(id).is_some_and(|flight| flight.due == key.0),
-                Due::Work(who) => self.slots[who.index()].at_work == Some(key),
-                Due::Timer(who, place) => self.is_timer_due(who, place, key),
+            let (key, task) = self.queue.peek()?;
+            let is_live = match task {
+                Task::Arrival(id) => self.in_flight.get(id).is_some_and(|flight| flight.due == key.0),
+                Task::Inbox(process) => self.slots[process.index()].inbox_task == Some(key),
+                Task::Timer(process, timer_index) => self.is_timer_due(process, timer_index, key),
             };
-            if current {
-                return Some((key, due));
+            if is_live {
+                return Some((key, task));
             }
             self.queue.pop();
-            if let Due::Timer(who, place) = due {
-                self.requeue_timer(who, place, key);
+            if let Task::Timer(process, timer_index) = task {
+                self.requeue_timer(process, timer_index, key);
             }
         }
     }
 
-    fn is_timer_due(&self, who: ProcessId, place: u8, key: Key) -> bool {
-        let entry = self.slots[who.index()].timers.get(usize::from(place));
-        entry.is_some_and(|entry| entry.queued == Some(key) && entry.armed.is_some_and(|armed| armed.key == key))
+    fn is_timer_due(&self, process: ProcessId, timer_index: u8, key: QueueKey) -> bool {
+        let entry = self.slots[process.index()].timers.get(usize::from(timer_index));
+        entry.is_some_and(|entry| {
+            entry.task_key == Some(key) && entry.deadline.is_some_and(|deadline| deadline.key == key)
+        })
     }
 
-    /// A timer's entry has come up too early, because the timer was set anew meanwhile, or for nothing.
-    fn requeue_timer(&mut self, who: ProcessId, place: u8, key: Key) {
-        let entry = self.slots[who.index()].timers.get_mut(usize::from(place));
-        let Some(entry) = entry.filter(|entry| entry.queued == Some(key)) else { return };
-        entry.queued = entry.armed.map(|armed| armed.key);
-        if let Some(key) = entry.queued {
-            self.queue.push(key, Due::Timer(who, place));
+    /// Replaces a timer's stale task with one for its current deadline, unless the timer was cancelled.
+    fn requeue_timer(&mut self, process: ProcessId, timer_index: u8, key: QueueKey) {
+        let entry = self.slots[process.index()].timers.get_mut(usize::from(timer_index));
+        let Some(entry) = entry.filter(|entry| entry.task_key == Some(key)) else { return };
+        entry.task_key = entry.deadline.map(|deadline| deadline.key);
+        if let Some(key) = entry.task_key {
+            self.queue.push(key, Task::Timer(process, timer_index));
         }
     }
 
-    /// Counts an event, and records it unless the trace has it already.
+    /// Allocates an event id, and records the event unless this is a replay or an untraced run.
     fn emit(
         &mut self,
         trace: &mut Trace<P>,
@@ -265,21 +252,27 @@ impl<P: Protocol> World<P> {
         cause: Option<EventId>,
         kind: impl FnOnce() -> EventKindOf<P>,
     ) -> EventId {
-        let id = self.next_event();
-        if trace.lacks(id) {
+        let id = self.next_event_id();
+        if trace.should_record(id) {
             trace.push(Event { id, at: self.now, process, cause, kind: kind() });
         }
         id
     }
 
     /// Like [`Self::emit`], for the events that an untraced run records too.
-    fn emit_outcome(&mut self, trace: &mut Trace<P>, who: ProcessId, root: EventId, kind: EventKindOf<P>) {
-        trace.push_outcome(Event { id: self.next_event(), at: self.now, process: Some(who), cause: Some(root), kind });
+    fn emit_outcome(&mut self, trace: &mut Trace<P>, process: ProcessId, root: EventId, kind: EventKindOf<P>) {
+        trace.push_outcome(Event {
+            id: self.next_event_id(),
+            at: self.now,
+            process: Some(process),
+            cause: Some(root),
+            kind,
+        });
     }
 
-    fn next_event(&mut self) -> EventId {
-        self.events += 1;
+    fn next_event_id(&mut self) -> EventId {
+        self.event_count += 1;
         self.events_this_instant += 1;
-        EventId(self.events - 1)
+        EventId(self.event_count - 1)
     }
 }

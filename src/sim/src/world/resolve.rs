@@ -1,43 +1,42 @@
-//! Actions: finding out whom they mean and whether they can be done.
+//! Validates an action, and resolves its roles and selectors to concrete processes, links and messages.
 
 use super::{DRIFT_MAX, STEP_MAX, Setup, World};
 use crate::action::{Action, ClockChange, Pick, Target};
-use crate::flight::InFlight;
+use crate::error::Refused;
 use crate::id::{MsgId, ProcessId};
-use crate::links::{Direction, Links};
+use crate::in_flight::InFlight;
+use crate::links::{DirectedLink, Links};
 use crate::network::Change;
 use crate::process::{OpOf, Protocol};
-use crate::refused::Refused;
 use crate::time::Span;
 
-/// An action of which every part is known to exist.
+/// An action that is known to be possible in the current state.
 pub(super) enum ResolvedAction {
-    Cut { sides: Vec<Vec<ProcessId>>, links: Vec<Direction> },
-    Heal { links: Vec<Direction> },
-    Shape { links: Vec<Direction>, change: Option<Change> },
+    Cut { sides: Vec<Vec<ProcessId>>, links: Vec<DirectedLink> },
+    Heal { links: Vec<DirectedLink> },
+    Shape { links: Vec<DirectedLink>, change: Option<Change> },
     Drop(MsgId),
     Delay(MsgId, Span),
     Duplicate(MsgId),
-    Crash { who: ProcessId, kept: u32 },
+    Crash { process: ProcessId, kept_writes: u32 },
     Restart(ProcessId),
     Wipe(ProcessId),
-    SetFsync { who: ProcessId, lies: bool },
+    SetFsync { process: ProcessId, is_lying: bool },
     Pause(ProcessId),
     Resume(ProcessId),
-    Slow { who: ProcessId, times: u16 },
-    SetClock { who: ProcessId, change: ClockChange },
-    Expire { who: ProcessId, place: usize },
+    Slow { process: ProcessId, ms_per_input: u16 },
+    SetClock { process: ProcessId, change: ClockChange },
+    Expire { process: ProcessId, timer_index: usize },
     Request(ProcessId),
 }
 
 impl<P: Protocol> World<P> {
-    /// Finds out whom an action means and whether it can be done.
     pub(super) fn resolve(&self, setup: &Setup<P>, action: &Action<OpOf<P>>) -> Result<ResolvedAction, Refused> {
-        let find = |target: &Target| self.find(setup, target);
+        let find = |target: &Target| self.resolve_target(setup, target);
         let resolver = Resolver {
             links: &self.links,
             find: &find,
-            machine: &|who| self.machine(who),
+            machine: &|id| self.machine(id),
             in_flight: &|| self.envelopes(),
             is_in_flight: &|id| self.in_flight.get(id).is_some(),
         };
@@ -45,49 +44,53 @@ impl<P: Protocol> World<P> {
             Action::Partition { groups } => resolver.partition(groups, true),
             Action::PartitionOneWay { groups } => resolver.partition(groups, false),
             Action::Isolate(target) => resolver.isolate(target),
-            Action::Cut { from, to, both } => resolver.cut(from, to, *both),
-            Action::Heal { from, to, both } => resolver.heal(from, to, *both),
+            Action::Cut { from, to, both: both_ways } => resolver.cut(from, to, *both_ways),
+            Action::Heal { from, to, both: both_ways } => resolver.heal(from, to, *both_ways),
             Action::HealAll => resolver.heal_all(),
-            Action::Shape { from, to, both, change } => resolver.shape(from.as_ref(), to.as_ref(), *both, *change),
-            Action::DropMessage(pick) => resolver.pick(pick).map(ResolvedAction::Drop),
-            Action::DelayMessage { pick, by } => resolver.pick(pick).map(|id| ResolvedAction::Delay(id, *by)),
-            Action::DuplicateMessage(pick) => resolver.pick(pick).map(ResolvedAction::Duplicate),
+            Action::Shape { from, to, both: both_ways, change } => {
+                resolver.shape(from.as_ref(), to.as_ref(), *both_ways, *change)
+            }
+            Action::DropMessage(selector) => resolver.select_message(selector).map(ResolvedAction::Drop),
+            Action::DelayMessage { pick: selector, by: delay } => {
+                resolver.select_message(selector).map(|id| ResolvedAction::Delay(id, *delay))
+            }
+            Action::DuplicateMessage(selector) => resolver.select_message(selector).map(ResolvedAction::Duplicate),
             Action::Crash(target) => resolver.crash(target, 0),
-            Action::CrashTorn { who, kept } => resolver.crash(who, *kept),
-            Action::Restart(target) => resolver.down(target).map(ResolvedAction::Restart),
-            Action::Wipe(target) => resolver.down(target).map(ResolvedAction::Wipe),
-            Action::SetFsync { who, lies } => resolver.set_fsync(who, *lies),
+            Action::CrashTorn { who: target, kept: kept_writes } => resolver.crash(target, *kept_writes),
+            Action::Restart(target) => resolver.require_down(target).map(ResolvedAction::Restart),
+            Action::Wipe(target) => resolver.require_down(target).map(ResolvedAction::Wipe),
+            Action::SetFsync { who: target, lies: is_lying } => resolver.set_fsync(target, *is_lying),
             Action::Pause(target) => resolver.pause(target),
             Action::Resume(target) => resolver.resume(target),
-            Action::Slow { who, times } => resolver.slow(who, *times),
-            Action::SetClock { who, change } => resolver.set_clock(who, *change),
-            Action::Expire { who, timer } => self.expiry(find(who)?, timer),
+            Action::Slow { who: target, times: ms_per_input } => resolver.slow(target, *ms_per_input),
+            Action::SetClock { who: target, change } => resolver.set_clock(target, *change),
+            Action::Expire { who: target, timer } => self.resolve_expire(find(target)?, timer),
             Action::Request { to, op } => {
-                P::meant(op, &find).and_then(|_| resolver.running(to)).map(ResolvedAction::Request)
+                P::meant(op, &find).and_then(|_| resolver.require_running(to)).map(ResolvedAction::Request)
             }
         }
     }
 
-    pub(super) fn find(&self, setup: &Setup<P>, target: &Target) -> Result<ProcessId, Refused> {
+    pub(super) fn resolve_target(&self, setup: &Setup<P>, target: &Target) -> Result<ProcessId, Refused> {
         match target {
             Target::Process(id) if id.index() < self.processes.len() => Ok(*id),
             Target::Process(id) => Err(Refused::NoSuchProcess(*id)),
-            Target::Role { role, nth } => {
+            Target::Role { role, nth: index } => {
                 let found =
-                    setup.protocol.find(role, *nth, &self.processes).filter(|id| id.index() < self.processes.len());
-                found.ok_or_else(|| Refused::NobodyPlays { role: role.clone(), nth: *nth })
+                    setup.protocol.find(role, *index, &self.processes).filter(|id| id.index() < self.processes.len());
+                found.ok_or_else(|| Refused::NobodyPlays { role: role.clone(), nth: *index })
             }
         }
     }
 
-    fn machine(&self, who: ProcessId) -> Machine {
+    fn machine(&self, process: ProcessId) -> Machine {
         Machine {
-            is_up: self.process(who).is_some(),
-            is_paused: self.is_paused(who),
-            fsync_lies: self.lies(who),
-            slowness: self.slowness(who),
-            drift_ppm: self.drift(who),
-            unsynced_writes: self.unsynced(who).len(),
+            is_up: self.process(process).is_some(),
+            is_paused: self.is_paused(process),
+            is_fsync_lying: self.lies(process),
+            ms_per_input: self.slowness(process),
+            drift_ppm: self.drift(process),
+            unsynced_count: self.unsynced(process).len(),
         }
     }
 
@@ -99,13 +102,13 @@ impl<P: Protocol> World<P> {
         envelopes
     }
 
-    fn expiry(&self, who: ProcessId, word: &str) -> Result<ResolvedAction, Refused> {
-        let timer = P::timer_named(word).ok_or_else(|| Refused::NoSuchTimer(word.to_owned()))?;
-        self.process(who).ok_or(Refused::Down(who))?;
-        let slot = &self.slots[who.index()];
-        let set = slot.timer_place(timer).filter(|&place| slot.timers[place].armed.is_some());
-        let place = set.ok_or_else(|| Refused::TimerNotSet { who, timer: word.to_owned() })?;
-        Ok(ResolvedAction::Expire { who, place })
+    fn resolve_expire(&self, process: ProcessId, name: &str) -> Result<ResolvedAction, Refused> {
+        let timer = P::timer_named(name).ok_or_else(|| Refused::NoSuchTimer(name.to_owned()))?;
+        self.process(process).ok_or(Refused::Down(process))?;
+        let slot = &self.slots[process.index()];
+        let armed_index = slot.find_timer(timer).filter(|&timer_index| slot.timers[timer_index].deadline.is_some());
+        let timer_index = armed_index.ok_or_else(|| Refused::TimerNotSet { who: process, timer: name.to_owned() })?;
+        Ok(ResolvedAction::Expire { process, timer_index })
     }
 }
 
@@ -113,10 +116,10 @@ impl<P: Protocol> World<P> {
 struct Machine {
     is_up: bool,
     is_paused: bool,
-    fsync_lies: bool,
-    slowness: u16,
+    is_fsync_lying: bool,
+    ms_per_input: u16,
     drift_ppm: i32,
-    unsynced_writes: usize,
+    unsynced_count: usize,
 }
 
 /// A message in flight, without its content.
@@ -137,98 +140,107 @@ struct Resolver<'a> {
 }
 
 impl Resolver<'_> {
-    fn running(&self, target: &Target) -> Result<ProcessId, Refused> {
-        let who = (self.find)(target)?;
-        if (self.machine)(who).is_up { Ok(who) } else { Err(Refused::Down(who)) }
+    fn require_running(&self, target: &Target) -> Result<ProcessId, Refused> {
+        let process = (self.find)(target)?;
+        if (self.machine)(process).is_up { Ok(process) } else { Err(Refused::Down(process)) }
     }
 
-    fn down(&self, target: &Target) -> Result<ProcessId, Refused> {
-        let who = (self.find)(target)?;
-        if (self.machine)(who).is_up { Err(Refused::Up(who)) } else { Ok(who) }
+    fn require_down(&self, target: &Target) -> Result<ProcessId, Refused> {
+        let process = (self.find)(target)?;
+        if (self.machine)(process).is_up { Err(Refused::Up(process)) } else { Ok(process) }
     }
 
-    fn crash(&self, target: &Target, kept: u32) -> Result<ResolvedAction, Refused> {
-        let who = self.running(target)?;
-        let unsynced = u32::try_from((self.machine)(who).unsynced_writes).unwrap_or(u32::MAX);
-        Ok(ResolvedAction::Crash { who, kept: unsynced.min(kept) })
+    fn crash(&self, target: &Target, kept_writes: u32) -> Result<ResolvedAction, Refused> {
+        let process = self.require_running(target)?;
+        let unsynced = u32::try_from((self.machine)(process).unsynced_count).unwrap_or(u32::MAX);
+        Ok(ResolvedAction::Crash { process, kept_writes: unsynced.min(kept_writes) })
     }
 
     fn pause(&self, target: &Target) -> Result<ResolvedAction, Refused> {
-        let who = self.running(target)?;
-        if (self.machine)(who).is_paused { Err(Refused::Paused(who)) } else { Ok(ResolvedAction::Pause(who)) }
+        let process = self.require_running(target)?;
+        if (self.machine)(process).is_paused {
+            Err(Refused::Paused(process))
+        } else {
+            Ok(ResolvedAction::Pause(process))
+        }
     }
 
     fn resume(&self, target: &Target) -> Result<ResolvedAction, Refused> {
-        let who = self.running(target)?;
-        if (self.machine)(who).is_paused { Ok(ResolvedAction::Resume(who)) } else { Err(Refused::NotPaused(who)) }
+        let process = self.require_running(target)?;
+        if (self.machine)(process).is_paused {
+            Ok(ResolvedAction::Resume(process))
+        } else {
+            Err(Refused::NotPaused(process))
+        }
     }
 
-    fn set_fsync(&self, target: &Target, lies: bool) -> Result<ResolvedAction, Refused> {
-        let who = (self.find)(target)?;
-        Self::change(who, (self.machine)(who).fsync_lies, lies).map(|()| ResolvedAction::SetFsync { who, lies })
+    fn set_fsync(&self, target: &Target, is_lying: bool) -> Result<ResolvedAction, Refused> {
+        let process = (self.find)(target)?;
+        Self::require_change(process, (self.machine)(process).is_fsync_lying, is_lying)?;
+        Ok(ResolvedAction::SetFsync { process, is_lying })
     }
 
-    fn slow(&self, target: &Target, times: u16) -> Result<ResolvedAction, Refused> {
-        let who = (self.find)(target)?;
-        Self::change(who, (self.machine)(who).slowness, times).map(|()| ResolvedAction::Slow { who, times })
+    fn slow(&self, target: &Target, ms_per_input: u16) -> Result<ResolvedAction, Refused> {
+        let process = (self.find)(target)?;
+        Self::require_change(process, (self.machine)(process).ms_per_input, ms_per_input)?;
+        Ok(ResolvedAction::Slow { process, ms_per_input })
     }
 
     fn set_clock(&self, target: &Target, change: ClockChange) -> Result<ResolvedAction, Refused> {
-        let who = (self.find)(target)?;
+        let process = (self.find)(target)?;
         match change {
-            ClockChange::Step(by) if by.unsigned_abs() > STEP_MAX.unsigned_abs() => Err(Refused::TooFarAStep(by)),
+            ClockChange::Step(us) if us.unsigned_abs() > STEP_MAX.unsigned_abs() => Err(Refused::TooFarAStep(us)),
             ClockChange::Drift(ppm) if ppm.unsigned_abs() > DRIFT_MAX.unsigned_abs() => Err(Refused::TooMuchDrift(ppm)),
-            ClockChange::Step(by) => Self::change(who, 0, by),
-            ClockChange::Drift(ppm) => Self::change(who, (self.machine)(who).drift_ppm, ppm),
+            ClockChange::Step(us) => Self::require_change(process, 0, us),
+            ClockChange::Drift(ppm) => Self::require_change(process, (self.machine)(process).drift_ppm, ppm),
         }
-        .map(|()| ResolvedAction::SetClock { who, change })
+        .map(|()| ResolvedAction::SetClock { process, change })
     }
 
-    /// Refuses what would change nothing.
-    fn change<T: PartialEq + Copy>(who: ProcessId, is: T, will_be: T) -> Result<(), Refused> {
-        if is == will_be { Err(Refused::AsItIs(who)) } else { Ok(()) }
+    fn require_change<T: PartialEq + Copy>(process: ProcessId, current: T, requested: T) -> Result<(), Refused> {
+        if current == requested { Err(Refused::AsItIs(process)) } else { Ok(()) }
     }
 
-    /// The message that is meant.
-    fn pick(&self, pick: &Pick) -> Result<MsgId, Refused> {
-        match pick {
+    fn select_message(&self, selector: &Pick) -> Result<MsgId, Refused> {
+        match selector {
             &Pick::Id(id) => (self.is_in_flight)(id).then_some(id).ok_or(Refused::NoSuchMessage(id)),
-            Pick::Fitting { kind, from, to, nth } => {
-                let (from, to) = (self.find_some(from.as_ref())?, self.find_some(to.as_ref())?);
-                let mut fitting = (self.in_flight)().into_iter().filter(|flight| {
-                    from.is_none_or(|from| from == flight.from)
-                        && to.is_none_or(|to| to == flight.to)
-                        && kind.as_deref().is_none_or(|kind| kind == flight.kind)
+            Pick::Fitting { kind, from, to, nth: index } => {
+                let (from, to) = (self.find_optional(from.as_ref())?, self.find_optional(to.as_ref())?);
+                let mut matching = (self.in_flight)().into_iter().filter(|envelope| {
+                    from.is_none_or(|from| from == envelope.from)
+                        && to.is_none_or(|to| to == envelope.to)
+                        && kind.as_deref().is_none_or(|kind| kind == envelope.kind)
                 });
-                let found = fitting.nth(usize::from(*nth));
-                found.map(|flight| flight.id).ok_or(Refused::NoMessageFits { nth: *nth })
+                let found = matching.nth(usize::from(*index));
+                found.map(|envelope| envelope.id).ok_or(Refused::NoMessageFits { nth: *index })
             }
         }
     }
 
-    /// The links that a shaping means, in order.
+    /// Selects the matching links, sorted as [`Links::shape`] requires.
     fn shape(
         &self,
         from: Option<&Target>,
         to: Option<&Target>,
-        both: bool,
+        both_ways: bool,
         change: Option<Change>,
     ) -> Result<ResolvedAction, Refused> {
-        let (from, to) = (self.find_some(from)?, self.find_some(to)?);
-        let fits = |a, b| from.is_none_or(|from| from == a) && to.is_none_or(|to| to == b);
+        let (from, to) = (self.find_optional(from)?, self.find_optional(to)?);
+        let is_match = |a, b| from.is_none_or(|from| from == a) && to.is_none_or(|to| to == b);
         let pairs = self.ids().flat_map(|a| self.ids().map(move |b| (a, b)));
-        let meant = pairs.filter(|&(a, b)| self.links.exists(a, b) && (fits(a, b) || both && fits(b, a)));
-        let links: Vec<Direction> = meant.collect();
+        let selected =
+            pairs.filter(|&(a, b)| self.links.exists(a, b) && (is_match(a, b) || both_ways && is_match(b, a)));
+        let links: Vec<DirectedLink> = selected.collect();
         if links.is_empty() {
             return Err(Refused::NothingToShape);
         }
-        if !links.iter().all(|&link| self.links.changed(link, change).is_possible()) {
+        if !links.iter().all(|&link| self.links.quality_after(link, change).is_possible()) {
             return Err(Refused::ImpossibleQuality);
         }
         Ok(ResolvedAction::Shape { links, change })
     }
 
-    fn find_some(&self, target: Option<&Target>) -> Result<Option<ProcessId>, Refused> {
+    fn find_optional(&self, target: Option<&Target>) -> Result<Option<ProcessId>, Refused> {
         target.map(self.find).transpose()
     }
 
@@ -236,14 +248,15 @@ impl Resolver<'_> {
         (0..self.links.population()).map(ProcessId)
     }
 
-    fn cut(&self, from: &Target, to: &Target, both: bool) -> Result<ResolvedAction, Refused> {
+    fn cut(&self, from: &Target, to: &Target, both_ways: bool) -> Result<ResolvedAction, Refused> {
         let (from, to) = ((self.find)(from)?, (self.find)(to)?);
-        let (sides, links) = (vec![vec![from], vec![to]], self.directions(from, to, both, false)?);
+        let sides = vec![vec![from], vec![to]];
+        let links = self.directions(from, to, both_ways, false)?;
         if links.is_empty() { Err(Refused::NothingToCut) } else { Ok(ResolvedAction::Cut { sides, links }) }
     }
 
-    fn heal(&self, from: &Target, to: &Target, both: bool) -> Result<ResolvedAction, Refused> {
-        let links = self.directions((self.find)(from)?, (self.find)(to)?, both, true)?;
+    fn heal(&self, from: &Target, to: &Target, both_ways: bool) -> Result<ResolvedAction, Refused> {
+        let links = self.directions((self.find)(from)?, (self.find)(to)?, both_ways, true)?;
         if links.is_empty() { Err(Refused::NothingToHeal) } else { Ok(ResolvedAction::Heal { links }) }
     }
 
@@ -252,45 +265,51 @@ impl Resolver<'_> {
         if links.is_empty() { Err(Refused::NothingToHeal) } else { Ok(ResolvedAction::Heal { links }) }
     }
 
-    /// The directions of a link that are cut, or those that are whole.
-    fn directions(&self, from: ProcessId, to: ProcessId, both: bool, cut: bool) -> Result<Vec<Direction>, Refused> {
+    /// Returns the selected directions of a link whose state matches `is_cut`.
+    fn directions(
+        &self,
+        from: ProcessId,
+        to: ProcessId,
+        both_ways: bool,
+        is_cut: bool,
+    ) -> Result<Vec<DirectedLink>, Refused> {
         if !self.links.exists(from, to) {
             return Err(Refused::NoLink(from, to));
         }
-        let directions = [Some((from, to)), both.then_some((to, from))];
-        Ok(directions.into_iter().flatten().filter(|&(a, b)| self.links.cut_by(a, b).is_some() == cut).collect())
+        let directions = [Some((from, to)), both_ways.then_some((to, from))];
+        Ok(directions.into_iter().flatten().filter(|&(a, b)| self.links.cut_by(a, b).is_some() == is_cut).collect())
     }
 
-    fn partition(&self, groups: &[Vec<Target>], both: bool) -> Result<ResolvedAction, Refused> {
+    fn partition(&self, groups: &[Vec<Target>], both_ways: bool) -> Result<ResolvedAction, Refused> {
         let sides = groups.iter().map(|group| group.iter().map(self.find).collect());
-        self.separate(sides.collect::<Result<_, _>>()?, both)
+        self.separate(sides.collect::<Result<_, _>>()?, both_ways)
     }
 
     fn isolate(&self, target: &Target) -> Result<ResolvedAction, Refused> {
-        let alone = (self.find)(target)?;
-        self.separate(vec![vec![alone], self.ids().filter(|&id| id != alone).collect()], true)
+        let isolated = (self.find)(target)?;
+        self.separate(vec![vec![isolated], self.ids().filter(|&id| id != isolated).collect()], true)
     }
 
-    /// Cuts the working links from each side to the later sides, and with `both` also the way back.
-    fn separate(&self, sides: Vec<Vec<ProcessId>>, both: bool) -> Result<ResolvedAction, Refused> {
+    /// Cuts the working links from each side to the later sides, and with `both_ways` also those back.
+    fn separate(&self, sides: Vec<Vec<ProcessId>>, both_ways: bool) -> Result<ResolvedAction, Refused> {
         let mut side_of = vec![None; self.ids().len()];
-        for (number, side) in sides.iter().enumerate() {
-            for &who in side {
-                if side_of[who.index()].replace(number).is_some_and(|other| other != number) {
-                    return Err(Refused::OnTwoSides(who));
+        for (side_index, side) in sides.iter().enumerate() {
+            for &process in side {
+                if side_of[process.index()].replace(side_index).is_some_and(|other| other != side_index) {
+                    return Err(Refused::OnTwoSides(process));
                 }
             }
         }
         if sides.iter().filter(|side| !side.is_empty()).count() < 2 {
             return Err(Refused::TooFewSides);
         }
-        let is_apart = |a: ProcessId, b: ProcessId| match (side_of[a.index()], side_of[b.index()]) {
-            (Some(a), Some(b)) => a < b || both && a > b,
+        let is_separated = |a: ProcessId, b: ProcessId| match (side_of[a.index()], side_of[b.index()]) {
+            (Some(a), Some(b)) => a < b || both_ways && a > b,
             _ => false,
         };
-        let whole = |a, b| self.links.exists(a, b) && self.links.cut_by(a, b).is_none();
+        let is_working = |a, b| self.links.exists(a, b) && self.links.cut_by(a, b).is_none();
         let pairs = self.ids().flat_map(|a| self.ids().map(move |b| (a, b)));
-        let links: Vec<_> = pairs.filter(|&(a, b)| is_apart(a, b) && whole(a, b)).collect();
+        let links: Vec<_> = pairs.filter(|&(a, b)| is_separated(a, b) && is_working(a, b)).collect();
         if links.is_empty() { Err(Refused::NothingToCut) } else { Ok(ResolvedAction::Cut { sides, links }) }
     }
 }

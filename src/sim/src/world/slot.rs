@@ -1,56 +1,69 @@
-//! What the kernel keeps of a process besides its memory: its disk, its timers, its clock and what waits for it.
+//! The simulated machine around a process: its disk, timers, clock and inbox.
 
 use std::collections::VecDeque;
 
 use super::clock::Clock;
-use super::inbox::Waiting;
-use crate::flight::InFlight;
 use crate::id::EventId;
+use crate::in_flight::InFlight;
 use crate::process::{Disk, DiskOf, MsgOf, Process, Protocol, TimerOf};
-use crate::queue::Key;
+use crate::queue::QueueKey;
 use crate::time::Time;
 
+/// The simulator's state for one process, which exists even while that process is down.
 #[derive(Clone)]
 pub(super) struct ProcessSlot<P: Protocol> {
     pub(super) disk: DiskOf<P>,
+    /// The writes since the last effective fsync, oldest first.
     pub(super) unsynced: Vec<<DiskOf<P> as Disk>::Write>,
-    /// Whether its fsync does nothing and says that it did.
-    pub(super) lies: bool,
+    pub(super) is_fsync_lying: bool,
     pub(super) timers: Vec<TimerSlot<TimerOf<P>>>,
     pub(super) clock: Clock,
-    /// The inputs that wait for it, in the order in which they became due.
-    pub(super) inbox: VecDeque<Waiting<P::Process>>,
-    /// The queue's entry for when it is done with the first of them, if it is at work on that.
-    pub(super) at_work: Option<Key>,
-    pub(super) paused: bool,
-    /// What it needs for one input, in units of [`super::WORK`].
-    pub(super) slowness: u16,
-    /// The crash that it is down from.
+    pub(super) inbox: VecDeque<QueuedInput<P::Process>>,
+    /// The key of the [`Task::Inbox`](crate::queue::Task::Inbox) for the first input in the inbox, if one is scheduled.
+    pub(super) inbox_task: Option<QueueKey>,
+    pub(super) is_paused: bool,
+    /// Zero unless the process has been slowed down.
+    pub(super) ms_per_input: u16,
+    /// The `Crashed` event, while the process is down.
     pub(super) crashed_by: Option<EventId>,
-    /// When it last drew, and how many times in that moment.
-    pub(super) drawn_at: Time,
-    pub(super) drawn_then: u32,
+    /// The time of the latest step, and the number of random draws in that instant.
+    pub(super) last_step_at: Time,
+    pub(super) draw_count: u32,
 }
 
-/// A timer's place. Timers are mostly set anew long before they run out, so at most one queue entry
-/// stands for each: if it comes up too early it is put back at the right time.
+/// The state of one timer.
+///
+/// Most timers are reset long before they fire, so postponing one adds nothing to the queue. Its existing task is
+/// requeued when it comes up too early.
 #[derive(Clone)]
 pub(super) struct TimerSlot<T> {
     pub(super) timer: T,
-    pub(super) armed: Option<Armed>,
-    pub(super) queued: Option<Key>,
+    /// `None` unless the timer is armed.
+    pub(super) deadline: Option<Deadline>,
+    /// The key of the timer's task in the queue, which may be earlier than its deadline.
+    pub(super) task_key: Option<QueueKey>,
 }
 
-/// How a timer is set.
+/// The expiry time and origin of an armed timer.
 #[derive(Clone, Copy)]
-pub(super) struct Armed {
-    /// When it runs out. Without a queue entry: it has, and waits in the inbox.
-    pub(super) key: Key,
-    /// What the process's clock shows when it runs out.
-    pub(super) shows: Time,
+pub(super) struct Deadline {
+    /// The deadline in true time. An armed timer without a task has expired, and is in the inbox.
+    pub(super) key: QueueKey,
+    /// The deadline on the process's own clock.
+    pub(super) local_time: Time,
     pub(super) set_at: Time,
-    /// The root event of the step that set it.
+    /// The root event of the step that set the timer.
     pub(super) set_by: EventId,
+}
+
+/// An input in a process's inbox.
+#[derive(Clone)]
+pub(super) enum QueuedInput<P: Process> {
+    Message(InFlight<P::Msg>),
+    /// The timer's index and deadline. The entry is stale if the timer has been reset or cancelled since.
+    Timer(u8, QueueKey),
+    /// The `Requested` event and its operation.
+    Request(EventId, P::Op),
 }
 
 impl<P: Protocol> ProcessSlot<P> {
@@ -58,49 +71,58 @@ impl<P: Protocol> ProcessSlot<P> {
         Self {
             disk,
             unsynced: Vec::new(),
-            lies: false,
+            is_fsync_lying: false,
             timers: Vec::new(),
             clock: Clock::default(),
             inbox: VecDeque::new(),
-            at_work: None,
-            paused: false,
-            slowness: 0,
+            inbox_task: None,
+            is_paused: false,
+            ms_per_input: 0,
             crashed_by: None,
-            drawn_at: Time::ZERO,
-            drawn_then: 0,
+            last_step_at: Time::ZERO,
+            draw_count: 0,
         }
     }
 
-    /// Whether an input has to wait in the inbox.
-    pub(super) fn makes_wait(&self) -> bool {
-        self.paused || self.slowness > 0 || self.at_work.is_some()
+    /// Whether a new input has to go through the inbox.
+    pub(super) fn must_queue(&self) -> bool {
+        self.is_paused || self.ms_per_input > 0 || self.inbox_task.is_some()
     }
 
-    /// The messages in its inbox, in the order of arrival.
-    pub(super) fn waiting_messages(&self) -> impl Iterator<Item = &InFlight<MsgOf<P>>> {
-        self.inbox.iter().filter_map(|waiting| match waiting {
-            Waiting::Message(flight) => Some(flight),
-            Waiting::Timer(..) | Waiting::Request(..) => None,
+    pub(super) fn queued_messages(&self) -> impl Iterator<Item = &InFlight<MsgOf<P>>> {
+        self.inbox.iter().filter_map(|input| match input {
+            QueuedInput::Message(flight) => Some(flight),
+            QueuedInput::Timer(..) | QueuedInput::Request(..) => None,
         })
     }
 
-    /// The place of a timer in the table, if it was ever set.
-    pub(super) fn timer_place(&self, timer: <P::Process as Process>::Timer) -> Option<usize> {
+    /// Returns the timer's index in `timers`, if it has been set since the process booted.
+    pub(super) fn find_timer(&self, timer: <P::Process as Process>::Timer) -> Option<usize> {
         self.timers.iter().position(|entry| entry.timer == timer)
     }
 
-    /// About how many bytes a clone takes.
+    /// Estimates the size of a clone.
     pub(super) fn bytes(&self) -> usize {
         let unsynced = size_of_val(self.unsynced.as_slice());
         let timers = size_of_val(self.timers.as_slice());
-        let inbox = self.inbox.len() * size_of::<Waiting<P::Process>>();
+        let inbox = self.inbox.len() * size_of::<QueuedInput<P::Process>>();
         size_of::<Self>() + self.disk.bytes() + unsynced + timers + inbox
     }
 
-    /// Makes the first so many writes that were not fsynced lasting.
-    pub(super) fn sync(&mut self, kept: usize) {
-        for write in self.unsynced.drain(..kept) {
+    /// Makes the oldest `count` unsynced writes durable.
+    pub(super) fn sync(&mut self, count: usize) {
+        for write in self.unsynced.drain(..count) {
             self.disk.apply(&write);
+        }
+    }
+
+    /// Removes timers from the front of the inbox that were reset or cancelled while they were queued.
+    pub(super) fn drop_stale_timers(&mut self) {
+        while let Some(&QueuedInput::Timer(timer_index, key)) = self.inbox.front() {
+            if self.timers[usize::from(timer_index)].deadline.is_some_and(|deadline| deadline.key == key) {
+                return;
+            }
+            self.inbox.pop_front();
         }
     }
 }

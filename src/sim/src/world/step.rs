@@ -1,21 +1,20 @@
-//! Steps: a process takes one input, and its effects take place.
+//! Runs one step: a process handles an input, and the simulator applies the effects.
 
 use core::mem;
 
-use super::slot::{Armed, ProcessSlot, TimerSlot};
+use super::slot::{Deadline, ProcessSlot, TimerSlot};
 use super::{Setup, World};
 use crate::action::By;
 use crate::event::{EventKind, Loss};
-use crate::flight::InFlight;
 use crate::id::{EventId, MsgId, ProcessId};
-use crate::links::{Direction, Way};
-use crate::network::Sending;
+use crate::in_flight::InFlight;
+use crate::links::{DirectedLink, LinkState};
+use crate::network::SendKey;
 use crate::process::{Context, Effect, EffectOf, Monitor, MsgOf, Process, Protocol, TimerOf};
-use crate::queue::Due;
+use crate::queue::Task;
 use crate::time::Span;
 use crate::trace::Trace;
 
-/// What a process is given in a step.
 pub(super) enum Input<P: Process> {
     Start,
     Message(ProcessId, P::Msg),
@@ -24,98 +23,99 @@ pub(super) enum Input<P: Process> {
 }
 
 impl<P: Protocol> World<P> {
-    /// One step of a process: it takes the input, then its effects take place in order.
-    pub(super) fn react(
+    /// Calls the process's handler, applies its effects in order, and checks the invariants. `root` becomes the cause
+    /// of all resulting events.
+    pub(super) fn run_step(
         &mut self,
         setup: &Setup<P>,
         trace: &mut Trace<P>,
-        who: ProcessId,
+        process: ProcessId,
         root: EventId,
         input: Input<P::Process>,
     ) {
         let mut effects = mem::take(&mut self.effects);
-        let process = self.processes[who.index()].as_mut().expect("only a running process takes a step");
-        let slot = &mut self.slots[who.index()];
-        if slot.drawn_at != self.now {
-            (slot.drawn_at, slot.drawn_then) = (self.now, 0);
+        let state = self.processes[process.index()].as_mut().expect("only a running process takes a step");
+        let slot = &mut self.slots[process.index()];
+        if slot.last_step_at != self.now {
+            slot.last_step_at = self.now;
+            slot.draw_count = 0;
         }
-        let mut ctx = Context::new(who, self.now, slot.clock.shows(self.now), setup.chance, &mut effects)
-            .at_wall(slot.clock.wall(self.now))
-            .after_draws(slot.drawn_then);
+        let mut ctx = Context::new(process, self.now, slot.clock.read(self.now), setup.rng, &mut effects)
+            .with_wall_clock(slot.clock.read_wall_us(self.now))
+            .after_draws(slot.draw_count);
         match input {
-            Input::Start => process.start(&mut ctx),
-            Input::Message(from, message) => process.on_message(from, message, &mut ctx),
-            Input::Timer(timer) => process.on_timer(timer, &mut ctx),
-            Input::Request(op) => process.on_request(op, &mut ctx),
+            Input::Start => state.start(&mut ctx),
+            Input::Message(from, message) => state.on_message(from, message, &mut ctx),
+            Input::Timer(timer) => state.on_timer(timer, &mut ctx),
+            Input::Request(op) => state.on_request(op, &mut ctx),
         }
-        slot.drawn_then = ctx.draws();
-        let mut crashes = false;
+        slot.draw_count = ctx.draws();
+        let mut has_crashed = false;
         for effect in effects.drain(..) {
-            crashes = matches!(effect, Effect::Crash);
-            if crashes {
+            has_crashed = matches!(effect, Effect::Crash);
+            if has_crashed {
                 break;
             }
-            self.take_place(setup, trace, who, root, effect);
+            self.apply_effect(setup, trace, process, root, effect);
         }
         self.effects = effects;
-        self.observe(trace, who, root);
-        if crashes {
-            self.crash(trace, By::Lesson, who, 0);
+        self.check_invariants(trace, process, root);
+        if has_crashed {
+            self.crash(trace, By::Lesson, process, 0);
         }
     }
 
-    fn take_place(
+    fn apply_effect(
         &mut self,
         setup: &Setup<P>,
         trace: &mut Trace<P>,
-        who: ProcessId,
+        process: ProcessId,
         root: EventId,
         effect: EffectOf<P::Process>,
     ) {
-        let slot = &mut self.slots[who.index()];
+        let slot = &mut self.slots[process.index()];
         match effect {
-            Effect::Send { to, msg } => self.send(setup, trace, who, to, root, msg),
-            Effect::SetTimer { timer, after } => self.set_timer(who, timer, after, root),
+            Effect::Send { to, msg } => self.send(setup, trace, process, to, root, msg),
+            Effect::SetTimer { timer, after } => self.set_timer(process, timer, after, root),
             Effect::CancelTimer { timer } => {
-                if let Some(place) = slot.timer_place(timer) {
-                    slot.timers[place].armed = None;
+                if let Some(timer_index) = slot.find_timer(timer) {
+                    slot.timers[timer_index].deadline = None;
                 }
             }
             Effect::Write(write) => slot.unsynced.push(write),
-            Effect::Fsync if slot.lies => {}
+            Effect::Fsync if slot.is_fsync_lying => {}
             Effect::Fsync => slot.sync(slot.unsynced.len()),
             Effect::Note(note) => {
-                self.emit(trace, Some(who), Some(root), || EventKind::Noted(note));
+                self.emit(trace, Some(process), Some(root), || EventKind::Noted(note));
             }
-            Effect::Invoke { id, op } => self.emit_outcome(trace, who, root, EventKind::Invoked { id, op }),
+            Effect::Invoke { id, op } => self.emit_outcome(trace, process, root, EventKind::Invoked { id, op }),
             Effect::Complete { id, outcome } => {
-                self.emit_outcome(trace, who, root, EventKind::Completed { id, outcome });
+                self.emit_outcome(trace, process, root, EventKind::Completed { id, outcome });
             }
             Effect::Crash => unreachable!("a crash ends the step"),
         }
     }
 
-    /// Sets a timer, in place of the one of that name if it is set.
-    fn set_timer(&mut self, who: ProcessId, timer: TimerOf<P>, after: Span, set_by: EventId) {
-        let slot = &mut self.slots[who.index()];
-        let shows = slot.clock.shows(self.now) + after;
-        // Of a slow clock's whole microseconds the first may have begun before now.
-        let key = self.queue.key(slot.clock.when(shows).max(self.now));
-        let place = slot.timer_place(timer).unwrap_or_else(|| {
-            slot.timers.push(TimerSlot { timer, armed: None, queued: None });
+    fn set_timer(&mut self, process: ProcessId, timer: TimerOf<P>, after: Span, set_by: EventId) {
+        let slot = &mut self.slots[process.index()];
+        let local_time = slot.clock.read(self.now) + after;
+        // A slow clock keeps each reading for more than 1 µs, so it may have reached this one already.
+        let key = self.queue.next_key(slot.clock.true_time_of(local_time).max(self.now));
+        let timer_index = slot.find_timer(timer).unwrap_or_else(|| {
+            slot.timers.push(TimerSlot { timer, deadline: None, task_key: None });
             slot.timers.len() - 1
         });
-        self.arm(who, place, Armed { key, shows, set_at: self.now, set_by });
+        self.arm_timer(process, timer_index, Deadline { key, local_time, set_at: self.now, set_by });
     }
 
-    /// Sets a timer whose place is known, and sees to it that the queue has an entry no later than it runs out.
-    pub(super) fn arm(&mut self, who: ProcessId, place: usize, armed: Armed) {
-        let entry = &mut self.slots[who.index()].timers[place];
-        entry.armed = Some(armed);
-        if entry.queued.is_none_or(|queued| queued > armed.key) {
-            entry.queued = Some(armed.key);
-            let place = u8::try_from(place).expect("a process has at most 256 timers");
-            self.queue.push(armed.key, Due::Timer(who, place));
+    /// Arms a timer, and makes sure that the queue has a task for it no later than its deadline.
+    pub(super) fn arm_timer(&mut self, process: ProcessId, timer_index: usize, deadline: Deadline) {
+        let entry = &mut self.slots[process.index()].timers[timer_index];
+        entry.deadline = Some(deadline);
+        if entry.task_key.is_none_or(|task_key| task_key > deadline.key) {
+            entry.task_key = Some(deadline.key);
+            let timer_index = u8::try_from(timer_index).expect("a process has at most 256 timers");
+            self.queue.push(deadline.key, Task::Timer(process, timer_index));
         }
     }
 
@@ -128,34 +128,35 @@ impl<P: Protocol> World<P> {
         root: EventId,
         message: MsgOf<P>,
     ) {
-        let (id, at) = (self.next_message(), self.now);
-        let Some(Way { nth, cut, quality }) = self.links.send(from, to, at) else {
+        let id = self.next_message_id();
+        let at = self.now;
+        let Some(LinkState { send_index, cut, quality }) = self.links.record_send(from, to, at) else {
             let sent = self.emit(trace, Some(from), Some(root), || EventKind::Sent { id, to, due: at, message });
-            self.lose_at_sender(trace, id, (from, to), sent, root, Loss::NoLink);
+            self.drop_at_sender(trace, id, (from, to), sent, root, Loss::NoLink);
             return;
         };
-        // All is drawn from the sending alone, so that what becomes of it changes no other draw.
-        let sending = Sending { chance: setup.chance, from, to, at, nth };
-        let due = at + quality.latency(sending);
-        let lost = cut.is_none() && quality.loses(sending);
-        let copy = quality.copy(sending);
+        // Every decision is drawn from this key alone, so one message's fate never affects another's.
+        let send_key = SendKey { rng: setup.rng, from, to, at, send_index };
+        let due = at + quality.draw_latency(send_key);
+        let is_lost = cut.is_none() && quality.draw_loss(send_key);
+        let duplicate_latency = quality.draw_duplicate(send_key);
         let sent =
             self.emit(trace, Some(from), Some(root), || EventKind::Sent { id, to, due, message: message.clone() });
         if let Some(cut) = cut {
-            self.lose_at_sender(trace, id, (from, to), sent, cut, Loss::SentIntoCut);
-        } else if lost {
-            self.lose_at_sender(trace, id, (from, to), sent, sent, Loss::Chance);
+            self.drop_at_sender(trace, id, (from, to), sent, cut, Loss::SentIntoCut);
+        } else if is_lost {
+            self.drop_at_sender(trace, id, (from, to), sent, sent, Loss::Chance);
         } else {
             let flight = InFlight { id, from, to, sent_at: at, due, sent, message };
-            let original = copy.is_some().then(|| flight.clone());
-            self.fly(flight);
-            if let (Some(original), Some(latency)) = (original, copy) {
+            let original = duplicate_latency.is_some().then(|| flight.clone());
+            self.put_in_flight(flight);
+            if let (Some(original), Some(latency)) = (original, duplicate_latency) {
                 self.duplicate(trace, original, None, latency);
             }
         }
     }
 
-    /// Lets a message arrive once more, so long from now.
+    /// Puts a copy of a message in flight. `by` is `None` if the network duplicated it at random.
     pub(super) fn duplicate(
         &mut self,
         trace: &mut Trace<P>,
@@ -164,53 +165,53 @@ impl<P: Protocol> World<P> {
         latency: Span,
     ) {
         let InFlight { id, from, sent, .. } = original;
-        let copy = self.next_message();
+        let copy = self.next_message_id();
         let due = self.now + latency;
         let (process, cause) = if by.is_none() { (Some(from), Some(sent)) } else { (None, None) };
         self.emit(trace, process, cause, || EventKind::Duplicated { by, id, copy, sent, due });
-        self.fly(InFlight { id: copy, due, ..original });
+        self.put_in_flight(InFlight { id: copy, due, ..original });
     }
 
-    fn next_message(&mut self) -> MsgId {
-        let id = MsgId(self.messages);
-        self.messages += 1;
+    fn next_message_id(&mut self) -> MsgId {
+        let id = MsgId(self.message_count);
+        self.message_count += 1;
         id
     }
 
-    fn fly(&mut self, flight: InFlight<MsgOf<P>>) {
-        let key = self.queue.key(flight.due);
-        self.queue.push(key, Due::Arrival(flight.id));
+    fn put_in_flight(&mut self, flight: InFlight<MsgOf<P>>) {
+        let key = self.queue.next_key(flight.due);
+        self.queue.push(key, Task::Arrival(flight.id));
         self.in_flight.push(flight.id, Some(flight));
     }
 
-    fn lose_at_sender(
+    fn drop_at_sender(
         &mut self,
         trace: &mut Trace<P>,
         id: MsgId,
-        (from, to): Direction,
+        (from, to): DirectedLink,
         sent: EventId,
         cause: EventId,
-        loss: Loss,
+        reason: Loss,
     ) {
         self.in_flight.push(id, None);
-        self.emit(trace, Some(from), Some(cause), || EventKind::Dropped { id, from, to, sent, loss });
+        self.emit(trace, Some(from), Some(cause), || EventKind::Dropped { id, from, to, sent, loss: reason });
     }
 
-    /// Lets the monitor look, after a step of `who`.
-    pub(super) fn observe(&mut self, trace: &mut Trace<P>, who: ProcessId, root: EventId) {
-        self.monitor.observe(self.now, who, &self.processes, &mut self.violations);
-        let undelivered = self.in_flight.iter().chain(self.slots.iter().flat_map(ProcessSlot::waiting_messages));
+    /// Runs the monitor after a process's step or crash, and records any violations.
+    pub(super) fn check_invariants(&mut self, trace: &mut Trace<P>, process: ProcessId, root: EventId) {
+        self.monitor.observe(self.now, process, &self.processes, &mut self.violations);
+        let undelivered = self.in_flight.iter().chain(self.slots.iter().flat_map(ProcessSlot::queued_messages));
         let undelivered = undelivered.map(|flight| &flight.message);
-        self.monitor.observe_network(who, &self.processes, undelivered, &mut self.violations);
+        self.monitor.observe_network(process, &self.processes, undelivered, &mut self.violations);
         if !self.violations.is_empty() {
-            self.emit_violations(trace, who, root);
+            self.emit_violations(trace, process, root);
         }
     }
 
     #[cold]
-    fn emit_violations(&mut self, trace: &mut Trace<P>, who: ProcessId, root: EventId) {
+    fn emit_violations(&mut self, trace: &mut Trace<P>, process: ProcessId, root: EventId) {
         for violation in mem::take(&mut self.violations) {
-            self.emit_outcome(trace, who, root, EventKind::Violated(violation));
+            self.emit_outcome(trace, process, root, EventKind::Violated(violation));
         }
     }
 }

@@ -1,148 +1,144 @@
-//! What can be seen of a world.
+//! Read-only access to a world, for views and tests.
 
 use super::World;
 use super::slot::ProcessSlot;
-use crate::event::Limit;
-use crate::flight::InFlight;
 use crate::id::{EventId, ProcessId};
+use crate::in_flight::InFlight;
+use crate::limits::Limit;
 use crate::links::Cut;
 use crate::network::{Change, Quality};
 use crate::process::{Disk, DiskOf, Monitor, MsgOf, Process, Protocol, TimerOf};
 use crate::time::Time;
 
-/// A timer that is set.
+/// A timer that is pending. Its times are true times, not readings of the process's clock.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct ArmedTimer<T> {
-    /// Its name.
     pub timer: T,
-    /// When it was set.
     pub set_at: Time,
-    /// When it runs out.
     pub due: Time,
     /// The root event of the step that set it.
     pub set_by: EventId,
 }
 
 impl<P: Protocol> World<P> {
-    /// The moment. Everything up to and with it has happened.
+    /// Returns the true simulated time.
     pub fn now(&self) -> Time {
         self.now
     }
 
-    /// The processes by id; `None` where one is down.
+    /// Returns the processes by id, with `None` for those that are down.
     pub fn processes(&self) -> &[Option<P::Process>] {
         &self.processes
     }
 
-    /// One process; `None` while it is down.
+    /// Returns a process, or `None` while it is down.
     pub fn process(&self, id: ProcessId) -> Option<&P::Process> {
         self.processes.get(id.index()).and_then(Option::as_ref)
     }
 
-    /// What a process has on disk for good: what it would be restarted from.
+    /// Returns the durable state, from which the process would restart.
     pub fn disk(&self, id: ProcessId) -> &DiskOf<P> {
         &self.slots[id.index()].disk
     }
 
-    /// The writes that a crash now would undo, oldest first.
+    /// Returns the writes that a crash would lose, oldest first.
     pub fn unsynced(&self, id: ProcessId) -> &[<DiskOf<P> as Disk>::Write] {
         &self.slots[id.index()].unsynced
     }
 
-    /// A process's timers that are set.
+    /// Returns a process's pending timers.
     pub fn timers(&self, id: ProcessId) -> impl Iterator<Item = ArmedTimer<TimerOf<P>>> {
         self.slots[id.index()].timers.iter().filter_map(|entry| {
-            let armed = entry.armed?;
-            Some(ArmedTimer { timer: entry.timer, set_at: armed.set_at, due: armed.key.0, set_by: armed.set_by })
+            let deadline = entry.deadline?;
+            Some(ArmedTimer {
+                timer: entry.timer,
+                set_at: deadline.set_at,
+                due: deadline.key.0,
+                set_by: deadline.set_by,
+            })
         })
     }
 
-    /// One of a process's timers, if it is set.
+    /// Returns a timer if it is pending.
     pub fn timer(&self, id: ProcessId, timer: TimerOf<P>) -> Option<ArmedTimer<TimerOf<P>>> {
         self.timers(id).find(|armed| armed.timer == timer)
     }
 
-    /// Whether a process is stalled.
     pub fn is_paused(&self, id: ProcessId) -> bool {
-        self.slots[id.index()].paused
+        self.slots[id.index()].is_paused
     }
 
-    /// How slow a process is: what it needs for one input, in units of [`WORK`]. It stays so over a restart.
+    /// Returns the slowdown set by [`Action::Slow`](crate::Action::Slow), or 0 at full speed.
     pub fn slowness(&self, id: ProcessId) -> u16 {
-        self.slots[id.index()].slowness
+        self.slots[id.index()].ms_per_input
     }
 
-    /// Whether a process's fsync does nothing and says that it did.
+    /// Whether the process's fsync reports success without persisting anything.
     pub fn lies(&self, id: ProcessId) -> bool {
-        self.slots[id.index()].lies
+        self.slots[id.index()].is_fsync_lying
     }
 
-    /// What a process's own clock shows.
+    /// Reads a process's monotonic clock.
     pub fn clock(&self, id: ProcessId) -> Time {
-        self.slots[id.index()].clock.shows(self.now)
+        self.slots[id.index()].clock.read(self.now)
     }
 
-    /// A process's time of day, in µs.
     pub fn wall(&self, id: ProcessId) -> i64 {
-        self.slots[id.index()].clock.wall(self.now)
+        self.slots[id.index()].clock.read_wall_us(self.now)
     }
 
-    /// What a process's clock gains on the true time, in parts per million.
     pub fn drift(&self, id: ProcessId) -> i32 {
-        self.slots[id.index()].clock.drift()
+        self.slots[id.index()].clock.drift_ppm()
     }
 
-    /// The messages that have arrived at a process and wait for it, in the order of arrival.
+    /// Returns the messages that are queued at a paused or slow process, in arrival order.
     pub fn inbox(&self, id: ProcessId) -> impl Iterator<Item = &InFlight<MsgOf<P>>> {
-        self.slots[id.index()].waiting_messages()
+        self.slots[id.index()].queued_messages()
     }
 
-    /// How the link from one process to another treats what is sent over it now.
     pub fn quality(&self, from: ProcessId, to: ProcessId) -> Quality {
         self.links.quality(from, to)
     }
 
-    /// In what a link from one process to another is not as it was at first, if somebody changed it.
+    /// Returns the difference between a link's current and initial quality, if there is one.
     pub fn changed(&self, from: ProcessId, to: ProcessId) -> Option<Change> {
-        self.links.shape_of((from, to))
+        self.links.current_override((from, to))
     }
 
-    /// The messages on their way, in the order of sending.
+    /// Returns the messages in flight, in sending order.
     pub fn in_flight(&self) -> impl Iterator<Item = &InFlight<MsgOf<P>>> {
         self.in_flight.iter()
     }
 
-    /// Whether there is a link from one process to another, cut or whole.
+    /// Whether the topology has this link, even if it is currently cut.
     pub fn is_linked(&self, from: ProcessId, to: ProcessId) -> bool {
         self.links.exists(from, to)
     }
 
-    /// Whether messages from one process to another are cut off.
     pub fn is_cut(&self, from: ProcessId, to: ProcessId) -> bool {
         self.links.exists(from, to) && self.links.cut_by(from, to).is_some()
     }
 
-    /// Whether no link is cut, and none was ever changed: there is no need to ask for each.
+    /// Whether no link is cut and none has ever been shaped, so that callers can skip checking each one.
     pub fn has_untouched_links(&self) -> bool {
         self.links.are_untouched()
     }
 
-    /// The cuts in force, oldest first: one for each act of cutting.
+    /// Returns the active cuts, oldest first.
     pub fn cuts(&self) -> &[Cut] {
         self.links.cuts()
     }
 
-    /// What watches for broken rules, with what it remembers.
     pub fn monitor(&self) -> &P::Monitor {
         &self.monitor
     }
 
-    /// The limit that has stopped the run, if one has.
+    /// Returns the limit that stopped the run, if any.
     pub fn halted(&self) -> Option<Limit> {
-        self.halted
+        self.halted_by
     }
 
-    /// About how many bytes a clone takes: what bounds checkpoints.
+    /// Estimates the size of a clone, for the checkpoints' memory budget.
     pub fn bytes(&self) -> usize {
         let processes: usize = self.processes.iter().flatten().map(Process::bytes).sum();
         let slots: usize = self.slots.iter().map(ProcessSlot::bytes).sum();
@@ -150,8 +146,7 @@ impl<P: Protocol> World<P> {
         size_of::<Self>() + processes + slots + network + self.monitor.bytes()
     }
 
-    /// How many events have happened.
     pub fn events(&self) -> u32 {
-        self.events
+        self.event_count
     }
 }
