@@ -3,7 +3,7 @@
 #![warn(clippy::print_stdout, clippy::print_stderr)]
 
 mod attack;
-mod check;
+mod commands;
 mod claims;
 mod hunt;
 mod out;
@@ -42,7 +42,7 @@ enum Command {
     /// Attack a script for a repair, as its page does
     Attack(attack::Options),
     /// Judge a history of clients: is it linearizable or serializable, and if not, why?
-    Check(check::Options),
+    Check(commands::check::Options),
     /// Replay what the lessons claim of their labs
     Claims(claims::Options),
     /// Print a lab's figure as HTML
@@ -64,7 +64,7 @@ fn main() -> ExitCode {
 fn perform(command: &Command) -> Result<ExitCode, Problem> {
     let done = match command {
         // Its exit code says more than whether it could do its work.
-        Command::Check(options) => return Ok(check::run(options)),
+        Command::Check(options) => return Ok(commands::check::run(options)),
         #[cfg(feature = "finish")]
         Command::New(options) => own_course::new::run(options),
         #[cfg(feature = "finish")]

@@ -1,5 +1,5 @@
 // The page and the command have one reader and one judge, compiled for two machines. The command's tests write their
-// histories out (`src/cli/src/check/tests/corpus.rs`).
+// histories out (`src/cli/src/commands/check/tests/corpus.rs`).
 
 import assert from 'node:assert/strict';
 import { execFileSync } from 'node:child_process';

@@ -4,8 +4,8 @@ use clap::Parser;
 
 use super::*;
 
-const WRITE_SKEW: &str = include_str!("../../../../../tests/histories/write-skew.edn");
-const READ_SKEW: &str = include_str!("../../../../../tests/histories/read-skew.jsonl");
+const WRITE_SKEW: &str = include_str!("../../../../../../tests/histories/write-skew.edn");
+const READ_SKEW: &str = include_str!("../../../../../../tests/histories/read-skew.jsonl");
 
 #[derive(Parser)]
 struct Command {
@@ -20,7 +20,7 @@ pub(super) fn checked(text: &str, flags: &str) -> Result<(String, u8), String> {
     corpus::keep(text.as_bytes());
     match history_formats::read(text.as_bytes(), options.reading()).map_err(|problem| problem.0)? {
         Recorded::Transactions(recorder) => {
-            crate::check::transactions::judge("h", recorder, &options).map_err(|problem| problem.0)
+            crate::commands::check::transactions::judge("h", recorder, &options).map_err(|problem| problem.0)
         }
         Recorded::Operations(..) => Err("has single operations".to_owned()),
     }
