@@ -1,4 +1,4 @@
-//! Lists the files for `stock::embedded`: none unless the feature `embed` asks for them.
+//! Generates the file tables that `stock::embedded` includes. They are empty without the feature `embed`.
 
 use std::error::Error;
 use std::fmt::Write as _;
@@ -6,86 +6,95 @@ use std::path::{Path, PathBuf};
 use std::time::SystemTime;
 use std::{env, fs};
 
+struct InputFile {
+    /// The path inside the program: relative, with forward slashes.
+    embedded_path: String,
+    disk_path: PathBuf,
+    gzip_path: Option<PathBuf>,
+    len: u64,
+    modified: SystemTime,
+}
+
 fn main() -> Result<(), Box<dyn Error>> {
     println!("cargo::rerun-if-changed=build.rs");
-    let (mut site, mut sources) = (Vec::new(), Vec::new());
+    let mut site = Vec::new();
+    let mut sources = Vec::new();
     if env::var_os("CARGO_FEATURE_EMBED").is_some() {
-        let project = Path::new(&env::var("CARGO_MANIFEST_DIR")?).join("../..");
-        for folder in ["dist", "content", "style"] {
-            println!("cargo::rerun-if-changed={}", project.join(folder).display());
+        let root = Path::new(&env::var("CARGO_MANIFEST_DIR")?).join("../..");
+        for dir in ["dist", "content", "style"] {
+            println!("cargo::rerun-if-changed={}", root.join(dir).display());
         }
-        if !project.join("dist/index.html").is_file() {
-            return Err("there is no site in dist/ to embed: `cargo xtask build` makes one".into());
+        if !root.join("dist/index.html").is_file() {
+            return Err("there is no site in dist/ to embed; run `cargo xtask build` first".into());
         }
-        list(&project.join("dist"), "", &mut site)?;
-        list(&project.join("content"), "content/", &mut sources)?;
-        list(&project.join("style"), "style/", &mut sources)?;
+        collect_files(&root.join("dist"), "", &mut site)?;
+        collect_files(&root.join("content"), "content/", &mut sources)?;
+        collect_files(&root.join("style"), "style/", &mut sources)?;
     }
+
     let mut texts = Vec::new();
-    let code = table("SITE", site, &mut texts)? + &table("SOURCES", sources, &mut texts)?;
-    let out = PathBuf::from(env::var("OUT_DIR")?);
-    fs::write(out.join("site.rs"), code)?;
+    let site_table = generate_table("SITE", site, &mut texts)?;
+    let sources_table = generate_table("SOURCES", sources, &mut texts)?;
+    let out_dir = PathBuf::from(env::var("OUT_DIR")?);
+    fs::write(out_dir.join("site.rs"), site_table + &sources_table)?;
     #[cfg(feature = "embed")]
     {
-        // Seconds even unoptimised, and the best quality would save only a fifth more.
+        // Quality 5 takes seconds even in an unoptimised build script. The highest would save only another fifth.
         let params = brotli::enc::BrotliEncoderParams { quality: 5, lgwin: 24, ..Default::default() };
-        brotli::BrotliCompress(&mut &texts[..], &mut fs::File::create(out.join("texts.br"))?, &params)?;
+        brotli::BrotliCompress(&mut texts.as_slice(), &mut fs::File::create(out_dir.join("texts.br"))?, &params)?;
     }
     Ok(())
 }
 
-/// Returns the code of a static `Embedded`. Pages and sources are appended to `texts`.
-fn table(name: &str, mut files: Vec<File>, texts: &mut Vec<u8>) -> Result<String, Box<dyn Error>> {
-    files.sort();
+/// Collects the files under `dir`, except hidden files and compressed copies.
+///
+/// A gzip copy is recorded with its original. Brotli copies are of no use, because browsers accept them only over HTTPS.
+fn collect_files(dir: &Path, prefix: &str, files: &mut Vec<InputFile>) -> Result<(), Box<dyn Error>> {
+    for entry in fs::read_dir(dir)? {
+        let disk_path = entry?.path().canonicalize()?;
+        let name = disk_path.file_name().and_then(|name| name.to_str()).ok_or("a file name is not valid UTF-8")?;
+        if name.starts_with('.') || name.ends_with(".br") || name.ends_with(".gz") {
+            continue;
+        }
+        let embedded_path = format!("{prefix}{name}");
+        if disk_path.is_dir() {
+            collect_files(&disk_path, &format!("{embedded_path}/"), files)?;
+            continue;
+        }
+        let gzip_path = disk_path.with_file_name(format!("{name}.gz"));
+        let metadata = disk_path.metadata()?;
+        files.push(InputFile {
+            embedded_path,
+            disk_path,
+            gzip_path: gzip_path.is_file().then_some(gzip_path),
+            len: metadata.len(),
+            modified: metadata.modified()?,
+        });
+    }
+    Ok(())
+}
+
+/// Returns the Rust code of a static `Embedded`, and appends the pages and sources to `texts`.
+fn generate_table(name: &str, mut files: Vec<InputFile>, texts: &mut Vec<u8>) -> Result<String, Box<dyn Error>> {
+    files.sort_by(|a, b| a.embedded_path.cmp(&b.embedded_path));
     let mut code = format!("static {name}: Embedded = Embedded {{ entries: &[\n");
-    for File { name, path, gzip, len, .. } in &files {
-        let is_text =
-            [".html", ".md", ".toml"].iter().any(|ending| name.ends_with(ending)) || name.starts_with("style/");
-        let stored = if is_text {
+    for InputFile { embedded_path, disk_path, gzip_path, len, .. } in &files {
+        let storage = if is_page_or_source(embedded_path) {
             let start = texts.len();
-            texts.extend(fs::read(path)?);
-            format!("Text {{ start: {start}, has_gzip: {} }}", gzip.is_some())
-        } else if let Some(gzip) = gzip {
-            format!("Gzip(include_bytes!({gzip:?}))")
+            texts.extend(fs::read(disk_path)?);
+            format!("Text {{ start: {start}, has_gzip: {} }}", gzip_path.is_some())
+        } else if let Some(gzip_path) = gzip_path {
+            format!("Gzip(include_bytes!({gzip_path:?}))")
         } else {
-            format!("Plain(include_bytes!({path:?}))")
+            format!("Plain(include_bytes!({disk_path:?}))")
         };
-        writeln!(code, "Entry {{ path: {name:?}, stored: Stored::{stored}, len: {len} }},")?;
+        writeln!(code, "Entry {{ path: {embedded_path:?}, storage: Storage::{storage}, len: {len} }},")?;
     }
     let newest = files.iter().map(|file| file.modified).max().unwrap_or(SystemTime::UNIX_EPOCH);
     writeln!(code, "], modified_s: {} }};", newest.duration_since(SystemTime::UNIX_EPOCH)?.as_secs())?;
     Ok(code)
 }
 
-#[derive(PartialEq, Eq, PartialOrd, Ord)]
-struct File {
-    name: String,
-    path: PathBuf,
-    /// Its copy in gzip, if it has one.
-    gzip: Option<PathBuf>,
-    len: u64,
-    modified: SystemTime,
-}
-
-/// Lists every file once. Copies in brotli are for servers that speak TLS.
-fn list(folder: &Path, prefix: &str, files: &mut Vec<File>) -> Result<(), Box<dyn Error>> {
-    for entry in fs::read_dir(folder)? {
-        let path = entry?.path().canonicalize()?;
-        let name = path.file_name().and_then(|name| name.to_str()).ok_or("a file's name is not text")?;
-        if name.starts_with('.') || [".br", ".gz"].iter().any(|copy| name.ends_with(copy)) {
-            continue;
-        }
-        let name = format!("{prefix}{name}");
-        if path.is_dir() {
-            list(&path, &format!("{name}/"), files)?;
-            continue;
-        }
-        let about = path.metadata()?;
-        let (len, modified) = (about.len(), about.modified()?);
-        let mut packed = path.clone().into_os_string();
-        packed.push(".gz");
-        let gzip = Some(PathBuf::from(packed)).filter(|packed| packed.is_file());
-        files.push(File { name, path, gzip, len, modified });
-    }
-    Ok(())
+fn is_page_or_source(path: &str) -> bool {
+    path.starts_with("style/") || [".html", ".md", ".toml"].iter().any(|extension| path.ends_with(extension))
 }

@@ -1,5 +1,5 @@
 // @ts-check
-// What a room's pages tell each other, and where a page keeps it. `src/cli/src/serve/room/README.md` has the protocol.
+// What a room's pages tell each other, and where a page keeps it. `src/cli/src/server/room/README.md` has the protocol.
 
 /** @typedef {string | { tag: string, words: Words[] }} Words A lesson's text with its emphasis, and nothing else of HTML. */
 /** @typedef {{ page: string, anchor: string, number: string, title: string }} Place */

@@ -1,8 +1,7 @@
-//! The course of a program that was installed without one, as `cargo install` does it: built once, from the source that
-//! the program itself was built from.
+//! Builds the stock site for a program that doesn't embed it, such as one from `cargo install --git`.
 //!
-//! Cargo keeps that source in a folder of its own, which is not ours to write to. So it is copied to the user's cache
-//! and built there, and what is finished is moved to its place in one step: a course that is there is whole.
+//! Cargo keeps the program's source in a checkout that we must not write to. So the source is copied to the user's cache
+//! and built there. The finished site is moved into place with one rename, so a half-built site is never served.
 
 use std::ffi::OsStr;
 use std::fs::{self, File, TryLockError};
@@ -10,165 +9,174 @@ use std::path::{Path, PathBuf};
 use std::process::Command;
 use std::{env, io};
 
-use crate::out;
-use crate::problem::Problem;
+use crate::error::CliError;
+use crate::output;
 
-/// What a copy of the source leaves out: what is built or fetched, and what only git needs.
-const LEFT_OUT: [&str; 5] = [".git", ".tools", "dist", "node_modules", "target"];
+/// Build output, downloads and version control, which a copy of the source doesn't need.
+const SKIPPED_DIRS: [&str; 5] = [".git", ".tools", "dist", "node_modules", "target"];
 
-/// Where the course of a program is, and how it gets there.
+/// The folders in which the stock site is built and kept.
 #[derive(Clone, Debug)]
 pub(crate) struct InstalledCourse {
-    /// The project that the program was built from.
-    source: PathBuf,
-    /// The finished site, once there is one.
-    site: PathBuf,
-    /// Where it is built, unless that is the source.
-    workshop: Option<PathBuf>,
+    source_dir: PathBuf,
+    site_dir: PathBuf,
+    /// The copy of the source to build in, or `None` to build in `source_dir` itself.
+    build_dir: Option<PathBuf>,
 }
 
 impl InstalledCourse {
-    /// The course of this very program.
+    /// Returns the folders for the running program.
     pub(crate) fn here() -> Self {
-        Self::of(&super::project(), cache())
+        Self::new(&super::project(), user_cache_dir())
     }
 
-    /// A course is built where its source is, unless cargo keeps that: then each revision has a place in the cache.
-    fn of(source: &Path, cache: Option<PathBuf>) -> Self {
-        let kept = cache.zip(revision(source)).map(|(cache, revision)| (cache.join("cutset"), revision));
-        Self {
-            source: source.to_owned(),
-            site: kept.as_ref().map_or_else(|| source.join("dist"), |(cache, revision)| cache.join(revision)),
-            workshop: kept.map(|(cache, revision)| cache.join("building").join(revision)),
+    /// Uses a cache folder per revision for Cargo's checkouts. Any other source tree is built in place.
+    fn new(source_dir: &Path, cache_dir: Option<PathBuf>) -> Self {
+        let source_dir = source_dir.to_owned();
+        match (cache_dir, cargo_checkout_id(&source_dir)) {
+            (Some(cache_dir), Some(id)) => {
+                let root = cache_dir.join("cutset");
+                Self { source_dir, site_dir: root.join(&id), build_dir: Some(root.join("building").join(&id)) }
+            }
+            _ => Self { site_dir: source_dir.join("dist"), source_dir, build_dir: None },
         }
     }
 
-    /// The finished site, if there is one.
+    /// Returns the site's folder, if the site has been built.
     pub(crate) fn site(&self) -> Option<&Path> {
-        self.site.join("index.html").is_file().then_some(&self.site)
+        self.site_dir.join("index.html").is_file().then_some(&self.site_dir)
     }
 
-    /// What to do while there is none.
-    pub(crate) fn missing(&self) -> Problem {
-        Problem(if self.source.is_dir() {
+    /// Returns an error that explains how to get the site built.
+    pub(crate) fn missing(&self) -> CliError {
+        CliError(if self.source_dir.is_dir() {
             "There is no course to serve yet.\n\
-             `cutset serve --build` builds it, which takes some ten minutes once, and then serves it"
+             `cutset serve --build` builds it once, in about ten minutes, and then serves it"
                 .to_owned()
         } else {
             format!(
-                "There is no course to serve, and its source is gone from {}.\n\
-                 Install this program again, then `cutset serve --build` builds the course",
-                self.source.display()
+                "There is no course to serve, and its source is no longer in {}.\n\
+                 Install this program again, then run `cutset serve --build`",
+                self.source_dir.display()
             )
         })
     }
 
-    /// Builds the site. What an interrupted build has done is not done again.
-    pub(crate) fn build(&self) -> Result<(), Problem> {
-        if !self.source.is_dir() {
-            return Err(self.missing());
-        }
-        tools_are_there(env::var_os("PATH").as_deref().unwrap_or_default())?;
-        match &self.workshop {
-            Some(workshop) => self.build_in(workshop, |cutset| xtask(workshop, Some(cutset))),
-            None => xtask(&self.source, None),
-        }
-    }
-
-    /// Builds it from a copy of the source, with `make`, which is given this program and leaves the site in `dist/`.
-    fn build_in(&self, workshop: &Path, make: impl Fn(&Path) -> Result<(), Problem>) -> Result<(), Problem> {
-        let failed =
-            |error: io::Error| Problem(format!("the course can't be built in {}: {error}", workshop.display()));
-        let all = workshop.parent().unwrap_or(workshop);
-        fs::create_dir_all(all).map_err(failed)?;
-        // Others wait until this is closed.
-        let lock = File::create(all.with_extension("lock")).map_err(failed)?;
-        if let Err(TryLockError::WouldBlock) = lock.try_lock() {
-            out::line("The course is being built already: this waits for it");
-            lock.lock().map_err(failed)?;
-        }
+    /// Builds the site, resuming an interrupted build if there is one.
+    pub(crate) fn build_if_missing(&self) -> Result<(), CliError> {
         if self.site().is_some() {
             return Ok(());
         }
-        if !workshop.is_dir() {
-            // What an older version has left half built is of no use.
-            fs::remove_dir_all(all).map_err(failed)?;
-            let part = all.join("part");
-            copy(&self.source, &part).and_then(|()| fs::rename(&part, workshop)).map_err(failed)?;
+        if !self.source_dir.is_dir() {
+            return Err(self.missing());
         }
-        make(&env::current_exe().map_err(failed)?)?;
-        fs::rename(workshop.join("dist"), &self.site).map_err(failed)?;
-        // Gigabytes. If they stay, the next build removes them.
-        let _ = fs::remove_dir_all(all);
+        require_build_tools(&env::var_os("PATH").unwrap_or_default())?;
+        match &self.build_dir {
+            Some(build_dir) => self.build_in(build_dir, |program| run_xtask_build(build_dir, Some(program))),
+            None => run_xtask_build(&self.source_dir, None),
+        }
+    }
+
+    /// Builds in a copy of the source. `build` gets the path of this program, and must leave the site in `dist/`.
+    fn build_in(&self, build_dir: &Path, build: impl Fn(&Path) -> Result<(), CliError>) -> Result<(), CliError> {
+        let to_cli_error = |error| CliError(format!("can't build the course in {}: {error}", build_dir.display()));
+        let builds_root = build_dir.parent().unwrap_or(build_dir);
+        fs::create_dir_all(builds_root).map_err(to_cli_error)?;
+        let _lock = acquire_build_lock(&builds_root.with_extension("lock")).map_err(to_cli_error)?;
+        // Another process may have built the site while this one waited.
+        if self.site().is_some() {
+            return Ok(());
+        }
+        if !build_dir.is_dir() {
+            // Remove the unfinished builds of other revisions.
+            fs::remove_dir_all(builds_root).map_err(to_cli_error)?;
+            let partial_copy = builds_root.join("part");
+            copy_source(&self.source_dir, &partial_copy).map_err(to_cli_error)?;
+            fs::rename(&partial_copy, build_dir).map_err(to_cli_error)?;
+        }
+        build(&env::current_exe().map_err(to_cli_error)?)?;
+        fs::rename(build_dir.join("dist"), &self.site_dir).map_err(to_cli_error)?;
+        // This frees gigabytes. If it fails, the next build tries again.
+        let _ = fs::remove_dir_all(builds_root);
         Ok(())
     }
 }
 
-/// Which revision of the project cargo keeps in a folder: it calls them `git/checkouts/PROJECT-HASH/REVISION`.
-fn revision(source: &Path) -> Option<String> {
-    let project = source.parent()?;
-    let is_cargos = project.parent()?.ends_with("git/checkouts");
-    is_cargos.then(|| format!("{}-{}", name(project), name(source)))
+/// Waits for an exclusive lock, which is held until the returned file is dropped.
+fn acquire_build_lock(path: &Path) -> io::Result<File> {
+    let file = File::create(path)?;
+    if let Err(TryLockError::WouldBlock) = file.try_lock() {
+        output::println("Waiting for another process that is building the course");
+        file.lock()?;
+    }
+    Ok(file)
 }
 
-fn name(path: &Path) -> String {
+/// Returns `PROJECT-HASH-REVISION` if the folder is one of Cargo's `git/checkouts/PROJECT-HASH/REVISION`.
+fn cargo_checkout_id(source_dir: &Path) -> Option<String> {
+    let project_dir = source_dir.parent()?;
+    let is_cargo_checkout = project_dir.parent()?.ends_with("git/checkouts");
+    is_cargo_checkout.then(|| format!("{}-{}", file_name(project_dir), file_name(source_dir)))
+}
+
+fn file_name(path: &Path) -> String {
     path.file_name().unwrap_or_default().to_string_lossy().into_owned()
 }
 
-/// Where this user's programs keep what they can make again.
-fn cache() -> Option<PathBuf> {
-    let named = |variable| env::var_os(variable).map(PathBuf::from).filter(|path| path.is_absolute());
-    let usual = if cfg!(target_os = "macos") { "Library/Caches" } else { ".cache" };
-    let own = if cfg!(windows) { named("LOCALAPPDATA") } else { named("XDG_CACHE_HOME") };
-    own.or_else(|| Some(env::home_dir()?.join(usual)))
+fn user_cache_dir() -> Option<PathBuf> {
+    let variable = if cfg!(windows) { "LOCALAPPDATA" } else { "XDG_CACHE_HOME" };
+    let configured = env::var_os(variable).map(PathBuf::from).filter(|path| path.is_absolute());
+    let default_in_home = if cfg!(target_os = "macos") { "Library/Caches" } else { ".cache" };
+    configured.or_else(|| Some(env::home_dir()?.join(default_in_home)))
 }
 
-/// Better told now than after minutes.
-fn tools_are_there(path: &OsStr) -> Result<(), Problem> {
-    let has = |program: &&str| {
+/// Reports missing tools up front, rather than minutes into the build.
+fn require_build_tools(search_path: &OsStr) -> Result<(), CliError> {
+    let is_installed = |program: &str| {
         let file = format!("{program}{}", env::consts::EXE_SUFFIX);
-        env::split_paths(path).any(|folder| folder.join(&file).is_file())
+        env::split_paths(search_path).any(|dir| dir.join(&file).is_file())
     };
     let mut missing = Vec::new();
-    if !["cargo", "rustup"].iter().all(has) {
+    if !is_installed("cargo") || !is_installed("rustup") {
         missing.push("rustup (https://rustup.rs)");
     }
-    // On Windows, Rust finds it elsewhere.
-    if !cfg!(windows) && !["cc", "gcc", "clang"].iter().any(has) {
+    // On Windows, Rust finds the compiler without `PATH`.
+    if !cfg!(windows) && !["cc", "gcc", "clang"].into_iter().any(is_installed) {
         missing.push("a C compiler, such as gcc or clang");
     }
     if missing.is_empty() {
         return Ok(());
     }
-    Err(Problem(format!("Building the course needs what is not here: {}", missing.join(", and "))))
+    Err(CliError(format!("To build the course, first install {}", missing.join(" and "))))
 }
 
-/// Has the project build its site. `cutset` is the program that writes the pages, unless a new one is built for it.
-fn xtask(project: &Path, cutset: Option<&Path>) -> Result<(), Problem> {
+/// Runs `cargo xtask build`. Given a `program`, the build writes the pages with it instead of compiling a new `cutset`.
+fn run_xtask_build(project_dir: &Path, program: Option<&Path>) -> Result<(), CliError> {
     let mut cargo = Command::new("cargo");
-    cargo.args(["xtask", "build", "--fast"]).current_dir(project);
-    if let Some(cutset) = cutset {
-        // Its own folder for what is compiled, wherever the user has others, so that it can be removed.
-        cargo.arg("--cutset").arg(cutset).env("CARGO_TARGET_DIR", project.join("target"));
+    cargo.args(["xtask", "build", "--fast"]).current_dir(project_dir);
+    if let Some(program) = program {
+        cargo.arg("--cutset").arg(program);
+        // Override the user's target directory, so that the artifacts are removed along with the copy.
+        cargo.env("CARGO_TARGET_DIR", project_dir.join("target"));
     }
-    out::line(format_args!("Building the course, once, in {}", project.display()));
-    let ended = cargo.status().map_err(|error| Problem(format!("`cargo` could not be run: {error}")))?;
-    if ended.success() {
-        return Ok(());
+    output::println(format_args!("Building the course, once, in {}", project_dir.display()));
+    let status = cargo.status().map_err(|error| CliError(format!("can't run `cargo`: {error}")))?;
+    if !status.success() {
+        return Err(CliError("The build didn't finish; run `cutset serve --build` to resume it".into()));
     }
-    Err(Problem("The course is not finished: `cutset serve --build` goes on where this ended".into()))
+    Ok(())
 }
 
-fn copy(from: &Path, to: &Path) -> io::Result<()> {
+fn copy_source(from: &Path, to: &Path) -> io::Result<()> {
     fs::create_dir_all(to)?;
     for entry in fs::read_dir(from)? {
         let entry = entry?;
         let name = entry.file_name();
-        if LEFT_OUT.iter().any(|left_out| *left_out == name) {
+        if SKIPPED_DIRS.iter().any(|skipped| *skipped == name) {
             continue;
         }
         if entry.file_type()?.is_dir() {
-            copy(&entry.path(), &to.join(name))?;
+            copy_source(&entry.path(), &to.join(name))?;
         } else {
             fs::copy(entry.path(), to.join(name))?;
         }
@@ -182,8 +190,8 @@ mod tests {
 
     use super::*;
 
-    /// A project as cargo keeps it, in a folder of its own, and a cache beside it.
-    fn installed(root: &Path, revision: &str) -> InstalledCourse {
+    /// Creates a source tree where `cargo install --git` would put it, with the cache under the same root.
+    fn create_cargo_checkout(root: &Path, revision: &str) -> InstalledCourse {
         let source = root.join("home/git/checkouts/course-0123/").join(revision);
         for file in
             ["Cargo.toml", "content/lesson.md", ".cargo/config.toml", ".git/HEAD", "target/old", "dist/index.html"]
@@ -192,77 +200,79 @@ mod tests {
             fs::create_dir_all(path.parent().unwrap()).unwrap();
             fs::write(path, revision).unwrap();
         }
-        InstalledCourse::of(&source, Some(root.join("cache")))
+        InstalledCourse::new(&source, Some(root.join("cache")))
     }
 
-    fn files(folder: &Path) -> Vec<String> {
-        let mut names: Vec<_> = fs::read_dir(folder).unwrap().map(|entry| name(&entry.unwrap().path())).collect();
+    fn list_names(folder: &Path) -> Vec<String> {
+        let mut names: Vec<_> = fs::read_dir(folder).unwrap().map(|entry| file_name(&entry.unwrap().path())).collect();
         names.sort();
         names
     }
 
     #[test]
-    fn an_interrupted_build_goes_on_and_only_a_whole_course_is_served() {
+    fn an_interrupted_build_resumes_and_is_not_served_until_it_finishes() {
         let root = tempfile::tempdir().unwrap();
-        let course = installed(root.path(), "a1b2c3d");
-        let workshop = course.workshop.clone().unwrap();
+        let site_build = create_cargo_checkout(root.path(), "a1b2c3d");
+        let build_dir = site_build.build_dir.clone().unwrap();
         let copied = RefCell::new(Vec::new());
-        let interrupted = course.build_in(&workshop, |_| {
-            copied.replace(files(&workshop));
-            fs::create_dir(workshop.join("dist")).unwrap();
-            fs::write(workshop.join("dist/index.html"), "half").unwrap();
-            Err(Problem("interrupted".into()))
+        let interrupted = site_build.build_in(&build_dir, |_| {
+            copied.replace(list_names(&build_dir));
+            fs::create_dir(build_dir.join("dist")).unwrap();
+            fs::write(build_dir.join("dist/index.html"), "half").unwrap();
+            Err(CliError("interrupted".into()))
         });
-        assert_eq!(interrupted, Err(Problem("interrupted".into())));
+        assert_eq!(interrupted, Err(CliError("interrupted".into())));
         assert_eq!(copied.take(), [".cargo", "Cargo.toml", "content"], "only the source is copied");
-        assert_eq!(course.site(), None, "half a course is none");
+        assert_eq!(site_build.site(), None, "a half-built site isn't served");
 
-        let whole = course.build_in(&workshop, |_| {
-            assert_eq!(fs::read_to_string(workshop.join("dist/index.html")).unwrap(), "half", "it goes on");
-            fs::write(workshop.join("dist/index.html"), "whole").unwrap();
+        let resumed = site_build.build_in(&build_dir, |_| {
+            assert_eq!(fs::read_to_string(build_dir.join("dist/index.html")).unwrap(), "half", "earlier work is kept");
+            fs::write(build_dir.join("dist/index.html"), "whole").unwrap();
             Ok(())
         });
-        assert_eq!(whole, Ok(()));
-        let site = course.site().expect("it is finished");
+        assert_eq!(resumed, Ok(()));
+        let site = site_build.site().expect("the site is built");
         assert_eq!(fs::read_to_string(site.join("index.html")).unwrap(), "whole");
-        assert!(!workshop.exists(), "what it was built with is gone");
-        assert_eq!(course.build_in(&workshop, |_| panic!("it is built once")), Ok(()));
+        assert!(!build_dir.exists(), "the build folder is removed");
+        assert_eq!(site_build.build_in(&build_dir, |_| panic!("a finished site must not be rebuilt")), Ok(()));
     }
 
     #[test]
-    fn another_revision_builds_its_own_and_clears_what_an_older_one_left() {
+    fn a_new_revision_gets_its_own_build_and_removes_the_old_one() {
         let root = tempfile::tempdir().unwrap();
-        let [old, new] = ["a1b2c3d", "e4f5a6b"].map(|revision| installed(root.path(), revision));
-        let (first, second) = (old.workshop.clone().unwrap(), new.workshop.clone().unwrap());
-        assert!(old.build_in(&first, |_| Err(Problem(String::new()))).is_err());
-        new.build_in(&second, |_| {
-            assert!(!first.exists());
-            fs::create_dir(second.join("dist")).unwrap();
-            fs::write(second.join("dist/index.html"), "new").map_err(|error| Problem(error.to_string()))
+        let [old, new] = ["a1b2c3d", "e4f5a6b"].map(|revision| create_cargo_checkout(root.path(), revision));
+        let old_build_dir = old.build_dir.clone().unwrap();
+        let new_build_dir = new.build_dir.clone().unwrap();
+        assert!(old.build_in(&old_build_dir, |_| Err(CliError(String::new()))).is_err());
+        new.build_in(&new_build_dir, |_| {
+            assert!(!old_build_dir.exists());
+            fs::create_dir(new_build_dir.join("dist")).unwrap();
+            fs::write(new_build_dir.join("dist/index.html"), "new").map_err(|error| CliError(error.to_string()))
         })
         .unwrap();
-        assert_eq!((old.site(), new.site().is_some()), (None, true));
+        assert_eq!(old.site(), None);
+        assert!(new.site().is_some());
     }
 
     #[test]
-    fn a_project_of_ones_own_has_its_course_in_itself() {
+    fn an_ordinary_checkout_is_built_in_place() {
         let root = tempfile::tempdir().unwrap();
-        let course = InstalledCourse::of(root.path(), Some(root.path().join("cache")));
-        assert_eq!((course.workshop.as_deref(), course.site()), (None, None));
-        assert!(course.missing().to_string().contains("`cutset serve --build` builds it"));
+        let site_build = InstalledCourse::new(root.path(), Some(root.path().join("cache")));
+        assert_eq!((site_build.build_dir.as_deref(), site_build.site()), (None, None));
+        assert!(site_build.missing().to_string().contains("`cutset serve --build` builds it"));
         fs::create_dir(root.path().join("dist")).unwrap();
         fs::write(root.path().join("dist/index.html"), "").unwrap();
-        assert_eq!(course.site(), Some(&*root.path().join("dist")));
-        let gone = InstalledCourse::of(&root.path().join("gone"), None);
-        assert!(gone.build().unwrap_err().to_string().contains("Install this program again"));
+        assert_eq!(site_build.site(), Some(&*root.path().join("dist")));
+        let gone = InstalledCourse::new(&root.path().join("gone"), None);
+        assert!(gone.build_if_missing().unwrap_err().to_string().contains("Install this program again"));
     }
 
     #[test]
     #[cfg(unix)]
-    fn what_a_build_needs_is_named_before_it_begins() {
+    fn missing_tools_are_reported_before_the_build() {
         let folder = tempfile::tempdir().unwrap();
         let path = folder.path().as_os_str();
-        let missing = || tools_are_there(path).map_err(|problem| problem.to_string());
+        let missing = || require_build_tools(path).map_err(|error| error.to_string());
         let both = missing().unwrap_err();
         assert!(both.contains("rustup") && both.contains("C compiler"), "{both}");
         for program in ["cargo", "rustup"] {

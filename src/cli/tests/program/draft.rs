@@ -6,10 +6,11 @@ use std::path::Path;
 use std::process::{Command, Stdio};
 
 #[test]
-fn a_resident_draft_follows_edits_survives_a_mistake_and_takes_up_the_app() {
+fn a_resident_draft_follows_edits_survives_an_error_and_picks_up_the_wasm() {
     let project = Path::new(env!("CARGO_MANIFEST_DIR")).join("../..");
     let folder = tempfile::tempdir().unwrap();
-    let (content, out) = (folder.path().join("content"), folder.path().join("out"));
+    let content = folder.path().join("content");
+    let out = folder.path().join("out");
     fs::create_dir_all(content.join("agreement")).unwrap();
     for file in ["course.toml", "home.md", "agreement/leaders.md"] {
         fs::copy(project.join("src/course/tests/fixture").join(file), content.join(file)).unwrap();
@@ -23,13 +24,13 @@ fn a_resident_draft_follows_edits_survives_a_mistake_and_takes_up_the_app() {
         .stderr(Stdio::piped())
         .spawn()
         .unwrap();
-    let (mut requests, mut answers) =
-        (child.stdin.take().unwrap(), BufReader::new(child.stdout.take().unwrap()).lines());
+    let mut requests = child.stdin.take().unwrap();
+    let mut replies = BufReader::new(child.stdout.take().unwrap()).lines();
     // Returns the number of pages that changed, or `None` if the round failed.
-    let mut write = || {
+    let mut rebuild = || {
         requests.write_all(b"\n").unwrap();
-        let changed: usize = answers.next().unwrap().unwrap().strip_prefix("written ")?.parse().unwrap();
-        (answers.next().unwrap().unwrap() == "checked").then_some(changed)
+        let changed_count: usize = replies.next().unwrap().unwrap().strip_prefix("written ")?.parse().unwrap();
+        (replies.next().unwrap().unwrap() == "checked").then_some(changed_count)
     };
     let edit = |old: &str, new: &str| {
         let lesson = content.join("agreement/leaders.md");
@@ -37,17 +38,21 @@ fn a_resident_draft_follows_edits_survives_a_mistake_and_takes_up_the_app() {
     };
     let page = || fs::read_to_string(out.join("agreement/leaders/index.html")).unwrap();
 
-    assert!(write().unwrap() > 5);
+    assert!(rebuild().unwrap() > 5);
     assert!(page().contains("building-") && !page().contains("app-wasm"));
-    assert_eq!(write(), Some(0));
+    assert_eq!(rebuild(), Some(0));
 
     edit("## Two labs", "## Two labs\n\nA new sentence.");
-    assert_eq!(write(), Some(2), "the lesson, and the whole course");
+    assert_eq!(rebuild(), Some(2), "the lesson, and the whole course");
     edit("A split", "Another title");
-    assert_eq!(write(), Some(6), "the same, the lab's frame in both editions, the contents and the presenter's notes");
+    assert_eq!(
+        rebuild(),
+        Some(6),
+        "the same, the lab's frame in both editions, the contents and the presenter's notes"
+    );
     assert!(page().contains("Another title") && !page().contains("A split"), "the poster is drawn again");
     edit("A new sentence.", "A sum of {{2 *}}.");
-    assert_eq!(write(), None);
+    assert_eq!(rebuild(), None);
     assert!(page().contains("A new sentence."), "the last good version stays");
     edit("{{2 *}}", "{{2 * 3}}");
 
@@ -55,12 +60,12 @@ fn a_resident_draft_follows_edits_survives_a_mistake_and_takes_up_the_app() {
     for file in ["code/app.js", "code/app_bg.wasm"] {
         fs::write(out.join(file), "").unwrap();
     }
-    assert!(write().is_some());
+    assert!(rebuild().is_some());
     assert!(page().contains("A sum of 6.") && page().contains("../../code/app_bg.wasm") && page().contains("boot-"));
 
     drop(requests);
     assert!(child.wait().unwrap().success());
-    let mut complaints = String::new();
-    child.stderr.take().unwrap().read_to_string(&mut complaints).unwrap();
-    assert!(complaints.contains("leaders.md:") && complaints.contains("can't be worked out"), "{complaints}");
+    let mut stderr = String::new();
+    child.stderr.take().unwrap().read_to_string(&mut stderr).unwrap();
+    assert!(stderr.contains("leaders.md:") && stderr.contains("can't be worked out"), "{stderr}");
 }

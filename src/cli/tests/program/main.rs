@@ -7,4 +7,4 @@ mod room;
 #[cfg(unix)]
 mod serve;
 #[cfg(unix)]
-mod served;
+mod test_server;

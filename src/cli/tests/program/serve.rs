@@ -1,16 +1,16 @@
-//! `cutset serve` as a host meets it: started, asked for nonsense ten thousand times, and ended.
+//! Tests the real `cutset serve` with malformed requests, and with a port that is in use.
 
 use std::ffi::OsStr;
 use std::net::TcpListener;
 use std::process::Command;
 use std::{fs, thread};
 
-use crate::served::{PAGE, SECRET, Server};
+use crate::test_server::{PAGE, SECRET, TestServer};
 
-/// Numbers that look like chance and are the same in every run (SplitMix64).
-struct Chance(u64);
+/// A seeded random number generator (SplitMix64).
+struct Rng(u64);
 
-impl Chance {
+impl Rng {
     fn below(&mut self, end: usize) -> usize {
         self.0 = self.0.wrapping_add(0x9e37_79b9_7f4a_7c15);
         let mut z = self.0;
@@ -19,12 +19,12 @@ impl Chance {
         ((z ^ (z >> 31)) % end as u64) as usize
     }
 
-    fn pick<'a, T: ?Sized>(&mut self, from: &[&'a T]) -> &'a T {
-        from[self.below(from.len())]
+    fn pick<'a, T: ?Sized>(&mut self, choices: &[&'a T]) -> &'a T {
+        choices[self.below(choices.len())]
     }
 
-    fn bytes(&mut self, most: usize) -> Vec<u8> {
-        (0..self.below(most)).map(|_| self.below(256) as u8).collect()
+    fn bytes(&mut self, length_limit: usize) -> Vec<u8> {
+        (0..self.below(length_limit)).map(|_| self.below(256) as u8).collect()
     }
 }
 
@@ -72,29 +72,31 @@ const HEADERS: [&str; 17] = [
     ": no name",
 ];
 
-/// Something like a request, then damaged.
-fn nonsense(chance: &mut Chance) -> Vec<u8> {
-    let (method, path, version) = (chance.pick(&METHODS), chance.pick(&PATHS), chance.pick(&VERSIONS));
+/// Assembles a request from odd pieces, and then corrupts it.
+fn malformed_request(rng: &mut Rng) -> Vec<u8> {
+    let method = rng.pick(&METHODS);
+    let path = rng.pick(&PATHS);
+    let version = rng.pick(&VERSIONS);
     let mut text = format!("{method} {path} {version}\r\n");
-    for _ in 0..chance.below(6) {
-        text += chance.pick(&HEADERS);
-        text += chance.pick(&["\r\n", "\r\n", "\r\n", "\n", "\r"]);
+    for _ in 0..rng.below(6) {
+        text += rng.pick(&HEADERS);
+        text += rng.pick(&["\r\n", "\r\n", "\r\n", "\n", "\r"]);
     }
-    if chance.below(50) == 0 {
-        text += &"x: y\r\n".repeat(chance.below(5000));
+    if rng.below(50) == 0 {
+        text += &"x: y\r\n".repeat(rng.below(5000));
     }
     text += "\r\n";
     let mut bytes = text.into_bytes();
-    match chance.below(4) {
-        0 => bytes.truncate(chance.below(bytes.len())),
-        1 => bytes = chance.bytes(200),
-        2 => bytes.extend(chance.bytes(200)),
+    match rng.below(4) {
+        0 => bytes.truncate(rng.below(bytes.len())),
+        1 => bytes = rng.bytes(200),
+        2 => bytes.extend(rng.bytes(200)),
         _ => {}
     }
-    for _ in 0..chance.below(4) {
+    for _ in 0..rng.below(4) {
         if !bytes.is_empty() {
-            let at = chance.below(bytes.len());
-            bytes[at] = chance.below(256) as u8;
+            let index = rng.below(bytes.len());
+            bytes[index] = rng.below(256) as u8;
         }
     }
     bytes
@@ -111,70 +113,69 @@ const POSTS: [&str; 3] = [
     r#"{"seat":"0123456789abcdef","done":"a/b","faults":1,"run":"AwEAAAAA","name":"\u202eAda"}"#,
 ];
 
-/// A request that reaches the room, with a message that is damaged.
-fn nonsense_for_the_room(chance: &mut Chance, server: &Server) -> Vec<u8> {
-    let (method, bodies) = [("PUT", PUTS), ("POST", POSTS)][chance.below(2)];
-    let mut body = chance.pick(&bodies).as_bytes().to_vec();
-    for _ in 0..=chance.below(2) {
-        let (at, from) = (chance.below(body.len()), chance.below(body.len()));
-        body[at] = if chance.below(4) == 0 { chance.below(256) as u8 } else { body[from] };
+/// Returns a valid HTTP request to the room, with a corrupted body.
+fn malformed_room_message(rng: &mut Rng, server: &TestServer) -> Vec<u8> {
+    let (method, bodies) = [("PUT", PUTS), ("POST", POSTS)][rng.below(2)];
+    let mut body = rng.pick(&bodies).as_bytes().to_vec();
+    for _ in 0..=rng.below(2) {
+        let index = rng.below(body.len());
+        let source_index = rng.below(body.len());
+        body[index] = if rng.below(4) == 0 { rng.below(256) as u8 } else { body[source_index] };
     }
-    server.with_key(method, &body)
+    server.presenter_request(method, &body)
+}
+
+/// Sends malformed requests and checks each response. Returns how many of those with malformed HTTP got one.
+fn fuzz(server: &TestServer, seed: u64, request_count: usize) -> usize {
+    let mut rng = Rng(seed);
+    let mut answered_count = 0;
+    for index in 0..request_count {
+        let is_for_room = index % 5 == 0;
+        let request = if is_for_room { malformed_room_message(&mut rng, server) } else { malformed_request(&mut rng) };
+        let response = server.exchange(&request).unwrap_or_else(|error| panic!("{request:?}: {error}"));
+        let request = String::from_utf8_lossy(&request);
+        let response = String::from_utf8_lossy(&response);
+        assert!(!response.contains(SECRET), "{request:?}");
+        assert!(response.is_empty() || response.starts_with("HTTP/1."), "{request:?}: {response}");
+        assert!(!response.contains("HTTP/1.1 5"), "{request:?}: {response}");
+        if is_for_room {
+            assert!(response.contains("no-store"), "{request:?}: {response}");
+        } else if !response.is_empty() {
+            answered_count += 1;
+        }
+    }
+    answered_count
 }
 
 #[test]
-fn ten_thousand_malformed_requests_are_answered_or_refused_and_nothing_breaks() {
-    let server = Server::start(true, &[]).unwrap();
-    let opened = server.ask(&server.with_key("PUT", br#"{"open":true}"#)).unwrap();
+fn the_server_survives_ten_thousand_malformed_requests() {
+    let server = TestServer::start(true, &[]).unwrap();
+    let opened = server.exchange(&server.presenter_request("PUT", br#"{"open":true}"#)).unwrap();
     assert!(opened.starts_with(b"HTTP/1.1 200 "), "{}", String::from_utf8_lossy(&opened));
-    let (threads, each) = (4, 2500);
-    let answered: usize = thread::scope(|scope| {
-        let workers: Vec<_> = (0..threads)
-            .map(|seed| {
-                let server = &server;
-                scope.spawn(move || {
-                    let mut chance = Chance(seed);
-                    let mut answered = 0;
-                    for nth in 0..each {
-                        let is_for_room = nth % 5 == 0;
-                        let asked = if is_for_room {
-                            nonsense_for_the_room(&mut chance, server)
-                        } else {
-                            nonsense(&mut chance)
-                        };
-                        let answer = server.ask(&asked).unwrap_or_else(|error| panic!("{asked:?}: {error}"));
-                        let [asked, answer] = [&asked, &answer].map(|bytes| String::from_utf8_lossy(bytes));
-                        assert!(!answer.contains(SECRET), "{asked:?}");
-                        assert!(answer.is_empty() || answer.starts_with("HTTP/1."), "{asked:?}: {answer}");
-                        assert!(!answer.contains("HTTP/1.1 5"), "{asked:?}: {answer}");
-                        assert!(!is_for_room || answer.contains("no-store"), "{asked:?}: {answer}");
-                        answered += usize::from(!is_for_room && !answer.is_empty());
-                    }
-                    answered
-                })
-            })
-            .collect();
+    let answered_count: usize = thread::scope(|scope| {
+        let server = &server;
+        let workers: Vec<_> = (0..4).map(|seed| scope.spawn(move || fuzz(server, seed, 2_500))).collect();
         workers.into_iter().map(|worker| worker.join().unwrap()).sum()
     });
-    assert!(answered > 1000, "only {answered} were near enough to a request to be answered");
-    let good = server.ask(b"GET / HTTP/1.1\r\nhost: x\r\n\r\n").unwrap();
-    assert!(good.ends_with(PAGE.as_bytes()), "{}", String::from_utf8_lossy(&good));
-    let view = String::from_utf8(server.ask(&server.with_key("GET", b"")).unwrap()).unwrap();
-    assert!(view.contains(r#""done":[{"#), "the room is still open, and some nonsense made sense: {view}");
-    assert_eq!(server.end().unwrap(), (true, String::new()), "it complains of nothing, and ends when it is asked to");
+    assert!(answered_count > 1000, "only {answered_count} requests were valid enough to get a response");
+    let home_page = server.exchange(b"GET / HTTP/1.1\r\nhost: x\r\n\r\n").unwrap();
+    assert!(home_page.ends_with(PAGE.as_bytes()), "{}", String::from_utf8_lossy(&home_page));
+    let view = String::from_utf8(server.exchange(&server.presenter_request("GET", b"")).unwrap()).unwrap();
+    assert!(view.contains(r#""done":[{"#), "the room is still open, and some messages were valid: {view}");
+    assert_eq!(server.terminate().unwrap(), (true, String::new()), "the server exits cleanly and logs no errors");
 }
 
 #[test]
-fn a_port_that_is_taken_is_told_with_a_way_out() {
-    let taken = TcpListener::bind("127.0.0.1:0").unwrap();
-    let port = taken.local_addr().unwrap().port().to_string();
+fn a_port_in_use_is_reported_with_a_suggestion() {
+    let listener = TcpListener::bind("127.0.0.1:0").unwrap();
+    let port = listener.local_addr().unwrap().port().to_string();
     let site = tempfile::tempdir().unwrap();
     fs::write(site.path().join("index.html"), PAGE).unwrap();
-    for what in [site.path().as_os_str(), OsStr::new("--build")] {
+    for argument in [site.path().as_os_str(), OsStr::new("--build")] {
         let mut serve = Command::new(env!("CARGO_BIN_EXE_cutset"));
-        let said = serve.arg("serve").arg(what).args(["--port", &port]).output().unwrap();
-        let words = String::from_utf8(said.stderr).unwrap();
-        assert!(!said.status.success() && words.contains("another program has this port: --port "), "{words}");
-        assert!(said.stdout.is_empty(), "nothing is built before");
+        let output = serve.arg("serve").arg(argument).args(["--port", &port]).output().unwrap();
+        let stderr = String::from_utf8(output.stderr).unwrap();
+        assert!(!output.status.success() && stderr.contains("the port is in use; try --port "), "{stderr}");
+        assert!(output.stdout.is_empty(), "the port is tried before anything is built");
     }
 }

@@ -1,39 +1,47 @@
-//! Where a history's text comes from: a file, what comes in, or a folder of Jepsen's store.
+//! Finds and reads a history: a file, standard input, or a folder in a Jepsen store.
+//!
+//! Error messages leave out the path, which the caller puts in front.
 
 use std::fs::File;
-use std::io::{Read, stdin};
+use std::io::stdin;
 use std::path::{Path, PathBuf};
 
-use crate::problem::Problem;
+use history_formats::{Reading, Recorded};
 
-/// What a folder of a test may have, the best first: the others leave something out, or tell it among other things.
-const OF_STORE: [&str; 6] =
+use crate::error::CliError;
+
+/// The files in which Jepsen stores a history, best first. Later ones omit details, or mix events with other output.
+const STORE_FILES: [&str; 6] =
     ["history.edn", "history.edn.gz", "history.jsonl", "history.json", "history.txt", "jepsen.log"];
 
-/// The text of a history, as UTF-8 unless it is something else than text.
-pub(super) fn open(path: &Path) -> Result<Box<dyn Read>, Problem> {
-    if path.as_os_str() == "-" {
-        return Ok(history_formats::text(stdin().lock())?);
-    }
-    let file = File::open(path).map_err(|error| Problem(format!("can't be opened: {error}")))?;
-    Ok(history_formats::text(file)?)
-}
-
-/// The file to read: of a folder, the one that has the history.
-pub(super) fn file(path: &Path) -> Result<PathBuf, Problem> {
+/// Returns the best history file in a folder, or `path` itself if it isn't a folder.
+pub(super) fn find_history(path: &Path) -> Result<PathBuf, CliError> {
     if !path.is_dir() {
         return Ok(path.to_owned());
     }
-    // Jepsen keeps a link to the last run beside all runs, and beside all tests.
+    // Jepsen links `latest` to the most recent run, both in the store's root and in each test's folder.
     for folder in [path.to_owned(), path.join("latest")] {
-        let has_text = |file: &PathBuf| file.metadata().is_ok_and(|about| about.is_file() && about.len() > 0);
-        if let Some(file) = OF_STORE.iter().map(|name| folder.join(name)).find(has_text) {
-            return Ok(file);
+        for name in STORE_FILES {
+            let file = folder.join(name);
+            if file.metadata().is_ok_and(|metadata| metadata.is_file() && metadata.len() > 0) {
+                return Ok(file);
+            }
         }
     }
-    if let Some(empty) = OF_STORE.iter().find(|name| path.join(name).is_file()) {
-        return Err(Problem(format!("its {empty} is empty: the run recorded no operation")));
+    if let Some(empty_file) = STORE_FILES.iter().find(|name| path.join(name).is_file()) {
+        return Err(CliError(format!("{empty_file} is empty, so the run recorded no operations")));
     }
-    let files = OF_STORE.join(", ");
-    Err(Problem(format!("is a folder without a history: it has none of {files}, nor has a folder `latest` in it")))
+    let names = STORE_FILES.join(", ");
+    Err(CliError(format!("found no history in this folder or in its `latest` subfolder; looked for {names}")))
+}
+
+/// Parses a file, or standard input if the path is `-`.
+pub(super) fn read_history(path: &Path, options: Reading) -> Result<Recorded, CliError> {
+    let decoded = if path.as_os_str() == "-" {
+        history_formats::text(stdin().lock())?
+    } else {
+        let file = File::open(path).map_err(|error| CliError(format!("can't be opened: {error}")))?;
+        history_formats::text(file)?
+    };
+    Ok(history_formats::read(decoded, options)?)
 }

@@ -1,56 +1,72 @@
-//! `cutset check` on a history of transactions: what the flags mean for it, and its exit code.
+//! Checks a history of transactions.
 
-use ::check::transactions::{self, Level, Recorder, Report, Verdict};
-use history_formats::first;
+use check::transactions::{Level, Recorder, Report, Verdict};
 use history_formats::transactions::levels::NamedLevel;
 use history_formats::transactions::report;
 
-use super::{Asked, FAILS, Options, UNKNOWN};
-use crate::problem::Problem;
+use super::exit_code;
+use super::options::{Consistency, Options};
+use crate::error::CliError;
 
-/// Judges the transactions. Returns what to print, and the exit code.
-pub(super) fn judge(name: &str, recorder: Recorder, options: &Options) -> Result<(String, u8), Problem> {
-    let asked = asked(options).map_err(|what| Problem(format!("{name}: has transactions, and {what}")))?;
-    let history = first::transactions(recorder, &options.initial)?;
-    let report = transactions::judge(&history, asked[0].implied_by, options.limits());
-    let other = Some(asked[0]).filter(|level| !level.is_judged());
+/// Returns the report to print and the exit code.
+pub(super) fn check(name: &str, recorder: Recorder, options: &Options) -> Result<(String, u8), CliError> {
+    let flag_error = |reason: String| CliError(format!("{name}: has transactions, and {reason}"));
+    reject_single_operation_flags(options).map_err(flag_error)?;
+    let levels = requested_levels(options).map_err(flag_error)?;
+    let strongest = levels[0];
+
+    let history = history_formats::first::transactions(recorder, &options.initial)?;
+    let report = check::transactions::judge(&history, strongest.implied_by, options.limits());
+
+    // A level that isn't checked directly gets a verdict derived from the levels around it.
+    let derived_level = if strongest.is_judged() { None } else { Some(strongest) };
     let mut notes = report::notes(&history, &report, !options.initial.is_empty());
-    notes.extend(options.jobs.map(|_| "`--jobs` had no effect: transactions are judged on one thread.".to_owned()));
-    let told = if options.json {
-        report::json(&history, &report, other, &notes).map_err(|error| Problem(error.to_string()))? + "\n"
+    if options.jobs.is_some() {
+        notes.push("`--jobs` had no effect: transactions are checked on one thread.".to_owned());
+    }
+    let text = if options.json {
+        report::json(&history, &report, derived_level, &notes)? + "\n"
     } else {
-        report::words(name, &history, &report, other, &notes)
+        report::words(name, &history, &report, derived_level, &notes)
     };
-    Ok((told, code(&report, &asked)))
+    Ok((text, exit_code_for(&report, &levels)))
 }
 
-/// The levels that may set the exit code, the strongest first; or else the flag that does not apply.
-fn asked(options: &Options) -> Result<Vec<NamedLevel>, String> {
-    let refused = [
-        (options.model.is_some(), "`--model` is for single operations; leave it out"),
-        (options.pairs.is_some(), "`--pairs` is for single operations; leave it out"),
-        (options.html.is_some(), "`--html` draws only single operations; leave it out, or use `--json`"),
-    ];
-    if let Some((_, why)) = refused.into_iter().find(|(is_given, _)| *is_given) {
-        return Err(why.to_owned());
+fn reject_single_operation_flags(options: &Options) -> Result<(), String> {
+    if options.model.is_some() {
+        return Err("`--model` is for single operations; leave it out".into());
     }
+    if options.pairs.is_some() {
+        return Err("`--pairs` is for single operations; leave it out".into());
+    }
+    if options.html.is_some() {
+        return Err("`--html` draws only single operations; leave it out, or use `--json`".into());
+    }
+    Ok(())
+}
+
+/// Returns the levels that decide the exit code, strongest first. There is always at least one.
+fn requested_levels(options: &Options) -> Result<Vec<NamedLevel>, String> {
     match options.consistency {
         None => Ok(vec![Level::Serializable.into()]),
-        Some(Asked::Isolation(level)) => Ok(vec![level]),
-        Some(Asked::Strongest) => Ok(Level::ALL.into_iter().rev().map(NamedLevel::from).collect()),
-        Some(Asked::One(level)) => Err(format!(
-            "`--consistency {}` is for single operations; choose strict-serializable, serializable, snapshot-isolation or read-committed",
+        Some(Consistency::Isolation(level)) => Ok(vec![level]),
+        Some(Consistency::Strongest) => Ok(Level::ALL.into_iter().rev().map(NamedLevel::from).collect()),
+        Some(Consistency::Model(level)) => Err(format!(
+            "`--consistency {}` is for single operations; \
+             choose strict-serializable, serializable, snapshot-isolation or read-committed",
             level.word()
         )),
     }
 }
 
-/// The strongest level that is not ruled out decides.
-fn code(report: &Report, asked: &[NamedLevel]) -> u8 {
-    let code = |level: &NamedLevel| match level.verdict(report) {
-        Some(Verdict::Holds) => Some(0),
-        Some(Verdict::Unknown(_)) | None => Some(UNKNOWN),
-        Some(Verdict::Fails) => None,
-    };
-    asked.iter().find_map(code).unwrap_or(FAILS)
+/// Returns the code for the strongest requested level that isn't ruled out.
+fn exit_code_for(report: &Report, levels: &[NamedLevel]) -> u8 {
+    for level in levels {
+        match level.verdict(report) {
+            Some(Verdict::Holds) => return exit_code::HOLDS,
+            Some(Verdict::Unknown(_)) | None => return exit_code::UNKNOWN,
+            Some(Verdict::Fails) => {}
+        }
+    }
+    exit_code::FAILS
 }

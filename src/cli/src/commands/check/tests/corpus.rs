@@ -1,21 +1,26 @@
-//! The histories of these tests as files, for `tests/browser/specs/long/dropped-agrees.test.js`: the page has to say of
-//! each what the command says.
+//! Saves these tests' histories for `tests/browser/specs/long/dropped-agrees.test.js`, which checks that the playground
+//! and the command report the same for each.
 
 use std::cell::Cell;
 use std::path::Path;
 
-/// How many are kept of one test. Only those that make histories up by the thousand have more.
-const KEPT_MAX: u32 = 150;
+/// Only the tests that generate random histories have more.
+const HISTORIES_PER_TEST_MAX: u32 = 150;
 
 thread_local! {
-    static KEPT: Cell<u32> = const { Cell::new(0) };
+    // Each test runs on its own thread, which is named after it.
+    static HISTORY_COUNT: Cell<u32> = const { Cell::new(0) };
 }
 
-/// Writes a history into the folder that `CUTSET_CORPUS` names, if it names one.
+/// Writes a history into the folder `CUTSET_CORPUS`, if that variable is set.
 pub(super) fn keep(history: &[u8]) {
-    let nth = KEPT.replace(KEPT.get() + 1);
-    let Some(folder) = (nth < KEPT_MAX).then(|| std::env::var_os("CUTSET_CORPUS")).flatten() else { return };
+    let index = HISTORY_COUNT.get();
+    if index >= HISTORIES_PER_TEST_MAX {
+        return;
+    }
+    HISTORY_COUNT.set(index + 1);
+    let Some(folder) = std::env::var_os("CUTSET_CORPUS") else { return };
     let thread = std::thread::current();
-    let test = thread.name().and_then(|name| name.rsplit("::").next()).unwrap();
-    std::fs::write(Path::new(&folder).join(format!("{test}-{nth}")), history).unwrap();
+    let test_name = thread.name().and_then(|path| path.rsplit("::").next()).unwrap();
+    std::fs::write(Path::new(&folder).join(format!("{test_name}-{index}")), history).unwrap();
 }

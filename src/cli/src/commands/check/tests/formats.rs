@@ -198,12 +198,9 @@ fn locks_and_queues_can_start_with_something_too() {
 fn read_file(name: &str, bytes: &[u8]) -> Result<usize, String> {
     let folder = tempfile::tempdir().unwrap();
     std::fs::write(folder.path().join(name), bytes).unwrap();
-    let file = input::file(folder.path()).map_err(|problem| problem.to_string())?;
+    let file = input::find_history(folder.path()).map_err(|problem| problem.to_string())?;
     corpus::keep(bytes);
-    match input::open(&file)
-        .and_then(|text| Ok(history_formats::read(text, Reading::default())?))
-        .map_err(|problem| problem.0)?
-    {
+    match input::read_history(&file, Reading::default()).map_err(|problem| problem.0)? {
         Recorded::Operations(recorder, _) => Ok(recorder.finish().ops().len()),
         Recorded::Transactions(_) => Err("has transactions".to_owned()),
     }
@@ -231,14 +228,14 @@ fn a_file_may_be_packed_or_in_another_encoding() {
 fn of_a_folder_the_best_file_is_read() {
     let folder = tempfile::tempdir().unwrap();
     let path = |name: &str| folder.path().join(name);
-    assert!(input::file(folder.path()).unwrap_err().to_string().contains("history.edn, "));
+    assert!(input::find_history(folder.path()).unwrap_err().to_string().contains("history.edn, "));
     std::fs::create_dir(path("latest")).unwrap();
     std::fs::write(path("latest/jepsen.log"), "x").unwrap();
-    assert_eq!(input::file(folder.path()), Ok(path("latest/jepsen.log")));
+    assert_eq!(input::find_history(folder.path()), Ok(path("latest/jepsen.log")));
     std::fs::write(path("jepsen.log"), "x").unwrap();
     std::fs::write(path("history.txt"), "x").unwrap();
     std::fs::write(path("history.edn"), "").unwrap();
-    assert_eq!(input::file(folder.path()), Ok(path("history.txt")));
+    assert_eq!(input::find_history(folder.path()), Ok(path("history.txt")));
 }
 
 #[test]

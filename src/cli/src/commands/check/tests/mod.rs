@@ -1,5 +1,12 @@
-use ::check::history::{History, Recorder};
+//! Tests `cutset check` from a history's text to its report. This file has the helpers and the basic cases.
 
+use std::path::PathBuf;
+
+use check::history::{History, Level, Limits, ModelKind, Options as Judging, Recorder, Report, Verdict};
+use history_formats::{First, Pairs, Reading, first, report};
+
+use super::exit_code::{FAILS, UNKNOWN};
+use super::options::Consistency;
 use super::*;
 
 mod corpus;
@@ -9,11 +16,11 @@ mod transactions;
 mod truth;
 
 /// Reads a history of single operations.
-fn operations(input: &[u8], pairs: Option<Pairs>) -> Result<(Recorder, Vec<String>), Problem> {
+fn operations(input: &[u8], pairs: Option<Pairs>) -> Result<(Recorder, Vec<String>), CliError> {
     corpus::keep(input);
     match history_formats::read(input, Reading { pairs, is_exact: false })? {
         Recorded::Operations(recorder, assumed) => Ok((recorder, assumed)),
-        Recorded::Transactions(_) => Err(Problem("has transactions".to_owned())),
+        Recorded::Transactions(_) => Err(CliError("has transactions".to_owned())),
     }
 }
 
@@ -262,17 +269,17 @@ fn the_exit_code_says_whether_it_is_satisfied() {
     let fresh = file("fresh", &lines("0 invoke write 3\n 0 ok write\n 2 invoke read\n 2 ok read 3"));
     let mixed = file("mixed", &lines("0 invoke write 3\n 1 invoke acquire"));
     let cas = file("cas", &lines("0 invoke write 3\n 0 ok write\n 0 invoke cas [3, 4]\n 0 ok cas true"));
-    assert_eq!(judge(&options(fresh)), Ok(0));
-    assert_eq!(judge(&options(stale.clone())), Ok(FAILS));
-    let strongest = Options { consistency: Some(Asked::Strongest), ..options(stale.clone()) };
-    assert_eq!(judge(&strongest), Ok(0));
-    assert_eq!(judge(&Options { steps: 0, ..options(cas) }), Ok(UNKNOWN));
+    assert_eq!(check_file(&options(fresh)), Ok(0));
+    assert_eq!(check_file(&options(stale.clone())), Ok(FAILS));
+    let strongest = Options { consistency: Some(Consistency::Strongest), ..options(stale.clone()) };
+    assert_eq!(check_file(&strongest), Ok(0));
+    assert_eq!(check_file(&Options { steps: 0, ..options(cas) }), Ok(UNKNOWN));
     for unreadable in [
         options(mixed),
         options(folder.path().join("none")),
         Options { model: Some(ModelKind::Queue), ..options(stale) },
     ] {
-        assert!(judge(&unreadable).is_err());
+        assert!(check_file(&unreadable).is_err());
     }
 }
 

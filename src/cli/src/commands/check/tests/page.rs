@@ -4,7 +4,7 @@ use super::*;
 
 fn page(text: &str) -> String {
     let (history, report) = judged(text, Level::Linearizable);
-    picture::page("a<i>.jsonl", &history, &report)
+    html::render_page("a<i>.jsonl", &history, &report, Judging::default())
 }
 
 #[test]
@@ -49,5 +49,18 @@ fn each_failure_of_a_long_history_is_drawn_with_what_is_near_and_leads_to_the_ne
         assert!(page.contains(&format!("href=\"#failure-{nth}\"")), "nothing leads to failure {nth}");
     }
     assert_eq!(page.matches("class=\"op core last\"").count(), 20, "each picture has the operation that fails");
-    assert!(page.contains("operations are left out here"));
+    assert!(page.contains("operations not shown"));
+}
+
+#[test]
+fn the_page_searches_within_the_limits_of_the_command() {
+    let text =
+        lines("0 invoke write 3\n 0 ok write\n 0 invoke write 4\n 0 ok write\n 1 invoke cas [3, 5]\n 1 ok cas true");
+    let (history, report) = judged(&text, Level::Linearizable);
+    let shows_failure = |steps| {
+        let settings = Judging { limits: Limits { steps, ..Limits::default() }, ..Judging::default() };
+        html::render_page("h", &history, &report, settings).contains("id=\"failure-1\"")
+    };
+    assert!(shows_failure(1_000));
+    assert!(!shows_failure(0));
 }

@@ -18,9 +18,9 @@ pub(super) fn checked(text: &str, flags: &str) -> Result<(String, u8), String> {
     let command = Command::try_parse_from(["check", "h"].into_iter().chain(flags.split_whitespace()));
     let options = command.map_err(|error| error.to_string())?.options;
     corpus::keep(text.as_bytes());
-    match history_formats::read(text.as_bytes(), options.reading()).map_err(|problem| problem.0)? {
+    match history_formats::read(text.as_bytes(), options.read_options()).map_err(|problem| problem.0)? {
         Recorded::Transactions(recorder) => {
-            crate::commands::check::transactions::judge("h", recorder, &options).map_err(|problem| problem.0)
+            crate::commands::check::transactions::check("h", recorder, &options).map_err(|problem| problem.0)
         }
         Recorded::Operations(..) => Err("has single operations".to_owned()),
     }
@@ -254,10 +254,10 @@ fn a_flag_that_does_not_apply_says_so() {
     let single = folder.path().join("single");
     std::fs::write(&single, lines("0 invoke write 1\n 0 ok write")).unwrap();
     let options = Options {
-        consistency: Some(Asked::Isolation(::check::transactions::Level::Serializable.into())),
+        consistency: Some(Consistency::Isolation(::check::transactions::Level::Serializable.into())),
         ..options(single)
     };
-    assert!(judge(&options).unwrap_err().0.contains("`--consistency serializable` is for transactions"));
+    assert!(check_file(&options).unwrap_err().0.contains("`--consistency serializable` is for transactions"));
 }
 
 #[test]

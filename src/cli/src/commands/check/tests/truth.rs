@@ -7,7 +7,7 @@ use super::*;
 fn exit(text: &str, exact_values: bool) -> Result<u8, String> {
     let folder = tempfile::tempdir().unwrap();
     std::fs::write(folder.path().join("h"), text).unwrap();
-    judge(&Options { exact_values, ..options(folder.path().join("h")) }).map_err(|problem| problem.0)
+    check_file(&Options { exact_values, ..options(folder.path().join("h")) }).map_err(|problem| problem.0)
 }
 
 fn notes(brief: &str) -> String {
@@ -43,7 +43,7 @@ fn a_history_that_tests_nothing_does_not_pass() {
 #[test]
 fn a_run_without_operations_is_told_as_that() {
     let folder = tempfile::tempdir().unwrap();
-    let complaint = || judge(&options(folder.path().to_owned())).unwrap_err().0;
+    let complaint = || check_file(&options(folder.path().to_owned())).unwrap_err().0;
     std::fs::write(folder.path().join("history.edn"), "").unwrap();
     assert!(complaint().contains("recorded no operation"), "{}", complaint());
     std::fs::write(folder.path().join("jepsen.log"), "WARN [main] jepsen.core: Test crashed!\n").unwrap();

@@ -1,0 +1,90 @@
+//! Loads the lab that an argument names: a TOML file, `LESSON.md#LAB-ID`, or a share link.
+
+use std::path::Path;
+
+use course::problem::suggest;
+use labs::{Claim, Lab, LessonText, Size};
+
+use crate::error::CliError;
+use crate::stock;
+
+/// A lab with its claims and the location of its source.
+#[derive(Debug)]
+pub(crate) struct LoadedLab {
+    pub(crate) lab: Lab,
+    pub(crate) claims: Vec<Claim>,
+    pub(crate) file: String,
+    pub(crate) line: usize,
+}
+
+/// Loads a lab from a TOML file or from a lesson.
+pub(crate) fn load_lab(argument: &str) -> Result<LoadedLab, CliError> {
+    if let Some((lesson, id)) = split_lesson_and_id(argument) {
+        let (loaded, _) = load_from_lesson(Path::new(lesson), id)?;
+        return Ok(loaded);
+    }
+    let (lab, claims) =
+        course::lab_file::read(Path::new(argument)).map_err(|problems| CliError::from_problems(&problems))?;
+    Ok(LoadedLab { lab, claims, file: argument.to_owned(), line: 1 })
+}
+
+/// Loads a lab with its lesson text. For a TOML file, that is only the `[stake]` and the `[promise]`.
+pub(crate) fn load_lab_with_lesson_text(argument: &str) -> Result<(Lab, LessonText), CliError> {
+    if let Some((lesson, id)) = split_lesson_and_id(argument) {
+        let (loaded, lesson_text) = load_from_lesson(Path::new(lesson), id)?;
+        return Ok((loaded.lab, lesson_text));
+    }
+    let toml = course::saved::text(Path::new(argument)).map_err(|problem| CliError::from_problems(&[problem]))?;
+    course::lab_file::parse_with_lesson_text(argument, &toml).map_err(|problems| CliError::from_problems(&problems))
+}
+
+/// Decodes a share link into a lab whose poster is at the link's moment. Returns `None` for any other argument.
+pub(crate) fn load_lab_from_link(argument: &str) -> Result<Option<Lab>, CliError> {
+    let Some(link) = labs::link::read(argument).filter(|link| !link.run.is_empty()) else { return Ok(None) };
+    let (scenario, poster) =
+        labs::decode_run(&link.run).map_err(|error| CliError(format!("can't decode the share link: {error}")))?;
+    Ok(Some(Lab {
+        id: link.lab,
+        title: String::new(),
+        number: String::new(),
+        caption: String::new(),
+        scenario,
+        poster,
+        size: Size::default(),
+        panels: Vec::new(),
+        controls: Vec::new(),
+        slowed: 1,
+        challenge: None,
+    }))
+}
+
+/// Splits `LESSON.md#LAB-ID`. The id is empty if the argument names only a lesson.
+fn split_lesson_and_id(argument: &str) -> Option<(&str, &str)> {
+    argument.split_once('#').or_else(|| argument.ends_with(".md").then_some((argument, "")))
+}
+
+fn load_from_lesson(lesson: &Path, id: &str) -> Result<(LoadedLab, LessonText), CliError> {
+    let name = lesson.display();
+    let Some(course_dir) = lesson.ancestors().find(|dir| stock::is_course(dir)) else {
+        return Err(CliError(format!("{name} is not part of a course: no folder above it has a course.toml")));
+    };
+    let course = stock::read_course(course_dir)?;
+    let is_lesson = |file: &str| Path::new(file) == lesson || course_dir.join(file) == lesson;
+    let Some(page) = course.pages().find(|page| is_lesson(&page.file)) else {
+        return Err(CliError(format!("{name} is not listed in {}", course_dir.join("course.toml").display())));
+    };
+    let Some(block) = page.lab(id) else {
+        let help = suggest(id, page.labs().map(|block| block.lab.id.as_str()));
+        return Err(CliError(match id {
+            "" => format!("name a lab, as in {name}#LAB-ID; {help}"),
+            _ => format!("{name} has no lab `{id}`; {help}"),
+        }));
+    };
+
+    let mut claims = block.claims.clone();
+    for prediction in page.predicts().filter(|prediction| prediction.plate == id) {
+        claims.extend_from_slice(&prediction.claims);
+    }
+    let loaded = LoadedLab { lab: block.lab.clone(), claims, file: page.file.clone(), line: block.line };
+    Ok((loaded, block.lesson_text.clone()))
+}

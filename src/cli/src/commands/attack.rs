@@ -1,0 +1,72 @@
+//! `cutset attack`: tests a script for a repair exercise, as the exercise's page does.
+
+use std::path::{Path, PathBuf};
+
+use course::repair::Repair;
+use labs::attack::{Outcome, RUN_COUNTS};
+use model::words::count_with_noun;
+
+use crate::error::CliError;
+use crate::{output, stock};
+
+#[derive(Clone, Debug, clap::Args)]
+pub(crate) struct Options {
+    /// A repair's file, or the id of a stock repair, such as count-deposits
+    repair: String,
+    /// The file with your script [default: the script that the repair starts with]
+    script: Option<PathBuf>,
+    /// The number of runs to try, starting with the repair's traps
+    #[arg(long, default_value_t = RUN_COUNTS[0], value_parser = clap::value_parser!(u32).range(1..))]
+    runs: u32,
+}
+
+/// Prints the verdict, and the first failure step by step. Fails unless the script survives every run.
+pub(super) fn run(options: &Options) -> Result<(), CliError> {
+    let repair = load_repair(&options.repair)?;
+    let script = match &options.script {
+        Some(path) => course::saved::text(path).map_err(|problem| CliError::from_problems(&[problem]))?,
+        None => repair.exercise.script.clone(),
+    };
+    let result = repair.attack_and_warn(&script, options.runs, &mut |warning| match warning.line {
+        0 => output::println(format_args!("Warning: {}.", warning.message)),
+        line => output::println(format_args!("Warning, line {line}: {}.", warning.message)),
+    });
+    let runs = count_with_noun(result.outcomes.len() as u64, "run");
+    if result.has_survived() {
+        output::println(format_args!("Survived {runs}."));
+        return Ok(());
+    }
+
+    for (title, outcome) in repair.exercise.trap_titles.iter().zip(&result.outcomes) {
+        if *outcome == Outcome::Broken {
+            output::println(format_args!("Failed the trap: {title}"));
+        }
+    }
+    if !result.story.is_empty() {
+        let broken_count = result.count(&Outcome::Broken);
+        output::println(format_args!("Broken in {broken_count} of {runs}. The first failure, shrunk:"));
+        for (number, step) in (1..).zip(&result.story) {
+            output::println(format_args!("{number:3}. {step}"));
+        }
+    }
+    let undecided = result.outcomes.into_iter().find_map(|outcome| match outcome {
+        Outcome::Undecided(reason) => Some(format!("a run is undecided: {reason}")),
+        Outcome::Survived | Outcome::Broken => None,
+    });
+    Err(CliError(result.facts.or(undecided).unwrap_or_default()))
+}
+
+/// Loads the file of this name if there is one, and otherwise the stock repair.
+fn load_repair(name: &str) -> Result<Repair, CliError> {
+    let path = Path::new(name);
+    if path.exists() {
+        return Repair::read(path).map_err(|problems| CliError::from_problems(&problems));
+    }
+    let stock = stock::lessons();
+    let Some(repair) = stock.repair(name) else {
+        let ids = stock.repair_ids();
+        let help = course::problem::suggest(name, ids.iter().map(String::as_str));
+        return Err(CliError(format!("there is no file or stock repair `{name}`; {help}")));
+    };
+    repair.map_err(|problems| CliError::from_problems(&problems))
+}

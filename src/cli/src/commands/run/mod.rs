@@ -1,0 +1,77 @@
+//! `cutset run`: runs one lab in the terminal, and optionally verifies its claims.
+
+mod report;
+#[cfg(test)]
+mod tests;
+
+use sim::{Span, Time};
+
+use super::arguments::{load_lab, load_lab_from_link};
+use crate::error::CliError;
+use crate::output;
+use report::{ClaimResults, RunReport};
+
+#[derive(Clone, Debug, clap::Args)]
+pub(crate) struct Options {
+    /// The lab: a TOML file with the contents of a `lab` block, LESSON.md#LAB-ID, or a share link
+    lab: String,
+    /// Stop at this time, such as 4s or 350ms [default: the end of the lab, or the moment that a link opens at]
+    #[arg(long)]
+    until: Option<Span>,
+    /// Print the report as JSON, with every event
+    #[arg(long)]
+    json: bool,
+    /// Also check that the lab's claims hold, its poster's moment is reached and its challenge can be solved; exit with
+    /// 1 if not
+    #[arg(long)]
+    claims: bool,
+}
+
+pub(super) fn run(options: &Options) -> Result<(), CliError> {
+    let report = build_report(options)?;
+    if options.json {
+        output::println(serde_json::to_string_pretty(&report)?);
+    } else {
+        output::print(&report);
+    }
+    if report.claims.is_some_and(|claims| !claims.failed.is_empty()) {
+        return Err(CliError(format!("lab {} makes a false claim", report.lab)));
+    }
+    Ok(())
+}
+
+fn build_report(options: &Options) -> Result<RunReport, CliError> {
+    let until = options.until.map(|span| Time(span.0));
+    if let Some(lab) = load_lab_from_link(&options.lab)? {
+        if options.claims {
+            return Err(CliError("a share link has no claims; name the lab it comes from instead".to_owned()));
+        }
+        return simulate(&lab, until.or(Some(lab.poster)));
+    }
+    let loaded = load_lab(&options.lab)?;
+    let mut report = simulate(&loaded.lab, until)?;
+    if options.claims {
+        report.claims = Some(ClaimResults::replay(&loaded));
+    }
+    Ok(report)
+}
+
+/// Runs a lab up to `until`, or to its end. Warns if `until` is past the end.
+fn simulate(lab: &labs::Lab, until: Option<Time>) -> Result<RunReport, CliError> {
+    let mut run = lab.scenario.start().map_err(|error| CliError::in_lab(lab, &error))?;
+    if until.is_some_and(|until| until > lab.scenario.until) {
+        output::eprintln(format_args!("lab {} ends at {}", lab.id, lab.scenario.until));
+    }
+    run.seek(until.unwrap_or(run.end_time()));
+    let now = run.cursor_time();
+    Ok(RunReport {
+        lab: lab.id.clone(),
+        until: now,
+        events: run.events(Time::ZERO, now),
+        view: run.view(),
+        headline: run.headline(),
+        figures: run.summary().figures,
+        hash: format!("{:016x}", run.trace_hash()),
+        claims: None,
+    })
+}

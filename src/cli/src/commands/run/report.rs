@@ -1,0 +1,79 @@
+//! The output of `cutset run`: text through `Display`, and `--json` through `Serialize`.
+
+use std::fmt;
+
+use model::headline::Headline;
+use model::view::{EventView, Figure, View, Violation};
+use serde::Serialize;
+use sim::Time;
+
+use crate::commands::arguments::LoadedLab;
+
+/// A run's events up to `until`, and its state at that moment.
+#[derive(Debug, Serialize)]
+pub(super) struct RunReport {
+    /// The lab's id.
+    pub(super) lab: String,
+    pub(super) until: Time,
+    pub(super) events: Vec<EventView>,
+    pub(super) view: View,
+    pub(super) headline: Option<Headline>,
+    pub(super) figures: Vec<Figure>,
+    /// The trace's hash in hexadecimal, because many JSON parsers round 64-bit numbers.
+    pub(super) hash: String,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub(super) claims: Option<ClaimResults>,
+}
+
+#[derive(Debug, Serialize)]
+pub(super) struct ClaimResults {
+    #[serde(rename = "replayed")]
+    replayed_count: usize,
+    pub(super) failed: Vec<course::claims::Failure>,
+}
+
+impl ClaimResults {
+    pub(super) fn replay(loaded: &LoadedLab) -> Self {
+        let report = course::claims::replay_alone(&loaded.file, loaded.line, &loaded.lab, &loaded.claims);
+        Self { replayed_count: report.replayed, failed: report.failed }
+    }
+}
+
+impl fmt::Display for RunReport {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        for event in self.events.iter().filter(|event| event.kind.belongs_in_run_summary()) {
+            writeln!(f, "{:>12}  {}", event.at.to_string(), event.text)?;
+        }
+
+        writeln!(f, "\nAt {}:", self.until)?;
+        if let Some(headline) = &self.headline {
+            writeln!(f, "  {}", headline.text)?;
+        }
+        for sentence in course::transcript::state(&self.view) {
+            writeln!(f, "  {sentence}")?;
+        }
+        for Figure { name, value, .. } in &self.figures {
+            writeln!(f, "  {name}: {value}")?;
+        }
+        for invariant in &self.view.invariants {
+            if let Some(Violation { at, description, .. }) = &invariant.violation {
+                writeln!(f, "  Broken at {at}: {}: {description}", invariant.name)?;
+            }
+        }
+
+        writeln!(f, "\ntrace hash {}", self.hash)?;
+        if let Some(claims) = &self.claims {
+            write!(f, "\n{claims}")?;
+        }
+        Ok(())
+    }
+}
+
+impl fmt::Display for ClaimResults {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        for failure in &self.failed {
+            writeln!(f, "{failure}")?;
+        }
+        writeln!(f, "{} claims replayed, {} false", self.replayed_count, self.failed.len())
+    }
+}

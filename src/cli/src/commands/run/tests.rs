@@ -1,0 +1,134 @@
+use labs::Lab;
+
+use super::*;
+use crate::commands::arguments::load_lab_with_lesson_text;
+
+const LESSON: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../../content/agreement/electing-a-leader.md");
+
+const LAB_TOML: &str = r#"
+    id = "alone"
+    title = "Three servers"
+    caption = "They elect a leader."
+    protocol = "raft"
+    nodes = ["A", "B", "C"]
+    seed = 7
+    until = "2s"
+    poster = "1s"
+    [[at]]
+    time = "500ms"
+    do = { crash = "leader" }
+"#;
+
+fn load_toml(toml: &str) -> Result<Lab, CliError> {
+    let folder = tempfile::tempdir().unwrap();
+    let path = folder.path().join("lab.toml");
+    std::fs::write(&path, toml).unwrap();
+    Ok(load_lab(path.to_str().unwrap())?.lab)
+}
+
+#[test]
+fn the_report_has_the_key_events_the_final_state_and_the_hash() {
+    let report = simulate(&load_toml(LAB_TOML).unwrap(), None).unwrap();
+    let text = report.to_string();
+    for expected in
+        ["becomes leader of term 1\n", "\nAt 2000 ms:\n", " is down.\n", &format!("trace hash {}\n", report.hash)]
+    {
+        assert!(text.contains(expected), "{expected:?} is not in:\n{text}");
+    }
+}
+
+#[test]
+fn the_hash_is_repeatable_and_depends_on_the_end_time() {
+    let lab = load_toml(LAB_TOML).unwrap();
+    let hash = |until| simulate(&lab, Some(Time(until))).unwrap().hash;
+    assert_eq!(hash(1_000_000), hash(1_000_000));
+    assert_ne!(hash(1_000_000), hash(2_000_000));
+}
+
+#[test]
+fn json_has_every_event_and_the_hash_as_a_string() {
+    let report = simulate(&load_toml(LAB_TOML).unwrap(), Some(Time(400_000))).unwrap();
+    let json: serde_json::Value = serde_json::to_value(&report).unwrap();
+    assert_eq!(json["events"].as_array().map(Vec::len), Some(report.events.len()));
+    assert_eq!(json["hash"].as_str().map(str::len), Some(16));
+    assert_eq!(json["until"], 400_000);
+    assert_eq!(json["view"]["nodes"][2]["name"], "C");
+}
+
+#[test]
+fn a_misspelled_key_is_reported_with_its_line_and_a_suggestion() {
+    let error = load_toml(&LAB_TOML.replace("seed =", "sede =")).unwrap_err().to_string();
+    assert!(error.contains("lab.toml:7: ") && error.contains("`seed`"), "{error}");
+}
+
+#[test]
+fn a_lab_file_can_choose_a_scene_and_a_broker_is_described_as_one() {
+    let folder = tempfile::tempdir().unwrap();
+    let path = folder.path().join("lab.toml");
+    let read = |picture: &str| {
+        let text = format!("protocol = 'consumers'\nnodes = ['A', 'B', 'C']\nstake.picture = '{picture}'");
+        std::fs::write(&path, text).unwrap();
+        load_lab_with_lesson_text(path.to_str().unwrap())
+    };
+    let (lab, lesson_text) = read("topic").unwrap();
+    assert!(lesson_text.stake.has_scene() && read("gossip").is_err());
+    assert!(simulate(&lab, None).unwrap().to_string().contains("B is a broker.\n"));
+}
+
+#[test]
+fn a_file_needs_only_a_protocol_and_nodes() {
+    let lab = load_toml("protocol = 'raft'\nnodes = ['A']").unwrap();
+    assert!(simulate(&lab, None).unwrap().to_string().contains("\nAt 10000 ms:\n"));
+}
+
+#[test]
+fn a_type_error_is_explained_without_rust_type_names() {
+    for (seed, help) in [("'7'", "write a whole number without quotes"), ("-7", "write a whole number, 0 or more")] {
+        let error = load_toml(&LAB_TOML.replace("seed = 7", &format!("seed = {seed}"))).unwrap_err().to_string();
+        assert!(error.ends_with(help), "{error}");
+    }
+}
+
+#[test]
+fn the_report_includes_reads_lock_waits_redeliveries_and_figures() {
+    let file = r#"
+        protocol = "programs"
+        nodes = ["A", "B", "D"]
+        clients = 1
+        at = [{ time = "0s", do = { take = { client = "c1", key = "orders", count = 2 } } }]
+        [programs]
+        database = "D"
+        rows = ["jars = 5"]
+        figures = ["Jars left: jars"]
+        service = [
+            { name = "Shop", nodes = ["A"], version = [{ steps = ["begin", "read jars", "take 1 from jars", "note for Mail", "commit"] }] },
+            { name = "Mail", nodes = ["B"], version = [{ steps = ["wait 1500 ms"] }] },
+        ]
+    "#;
+    let text = simulate(&load_toml(file).unwrap(), None).unwrap().to_string();
+    for expected in ["A reads jars: 5\n", "lock on jars\n", "redelivers order 1 to B\n", "  Jars left: 3\n"] {
+        assert!(text.contains(expected), "{expected:?} is not in:\n{text}");
+    }
+}
+
+#[test]
+fn a_share_link_decodes_to_its_original_run() {
+    let scenario = load_toml(LAB_TOML).unwrap().scenario;
+    let url = labs::link::to("https://example.org/", "alone", &scenario, Time(700_000));
+    let lab = load_lab_from_link(&format!("{url}).")).unwrap().unwrap();
+    assert_eq!((lab.id.as_str(), lab.poster, lab.scenario), ("alone", Time(700_000), scenario));
+    let error = load_lab_from_link("https://example.org/#lab=alone&run=AgEF").unwrap_err().to_string();
+    assert!(error.contains("can't decode the share link: the code "), "{error}");
+    assert_eq!(load_lab_from_link("lesson.md#two-leaders"), Ok(None));
+}
+
+#[test]
+fn a_lab_is_found_by_its_lesson_and_id() {
+    assert_eq!(load_lab(&format!("{LESSON}#two-leaders")).unwrap().lab.id, "two-leaders");
+    let error = load_lab(&format!("{LESSON}#three-leaders")).unwrap_err().to_string();
+    assert!(error.contains("no lab `three-leaders`; did you mean `two-leaders`?"), "{error}");
+    let error = load_lab(LESSON).unwrap_err().to_string();
+    assert!(error.contains("#LAB-ID; choose from two-leaders, "), "{error}");
+    let error = load_lab("nowhere/lesson.md#lab").unwrap_err().to_string();
+    assert!(error.contains("no folder above it has a course.toml"), "{error}");
+}

@@ -1,0 +1,98 @@
+//! Chooses the files that `cutset serve` serves.
+
+use std::path::{Path, PathBuf};
+use std::sync::Arc;
+
+use axum::Router;
+use tower_http::services::fs::TokioBackend;
+
+use super::Options;
+use crate::error::CliError;
+#[cfg(feature = "finish")]
+use crate::own_course::preview::Preview;
+use crate::server::{BasePath, Room, site};
+use crate::stock;
+use crate::stock::embedded::Embedded;
+use crate::stock::installed::InstalledCourse;
+
+/// The folder that `cargo xtask build` writes in a checkout.
+const DIST_DIR: &str = "dist";
+const STOCK_NAME: &str = "the course";
+
+pub(super) enum SiteSource {
+    /// The stock site inside a packaged program.
+    Embedded(Embedded),
+    /// A built site on disk.
+    Folder(PathBuf),
+    /// A course that is rebuilt in a temporary folder whenever its files change.
+    #[cfg(feature = "finish")]
+    Preview(Preview),
+}
+
+impl SiteSource {
+    /// Returns the site, building it if necessary, and its name for the banner.
+    pub(super) fn choose(options: &Options) -> Result<(Self, String), CliError> {
+        let Some(dir) = &options.dir else { return Self::find_stock_site(options) };
+        let name = dir.display().to_string();
+        #[cfg(feature = "finish")]
+        if stock::is_course(dir) {
+            return Ok((Self::start_preview(dir, options)?, name));
+        }
+        if !dir.join("index.html").is_file() {
+            let mut message = format!("{name} is neither a built site nor a course");
+            if let Err(help) = stock::check_is_course(dir) {
+                message += &format!(": {help}");
+            }
+            return Err(CliError(message));
+        }
+        Ok((Self::Folder(dir.clone()), name))
+    }
+
+    fn find_stock_site(options: &Options) -> Result<(Self, String), CliError> {
+        if let Some(files) = Embedded::site() {
+            return Ok((Self::Embedded(files), STOCK_NAME.into()));
+        }
+        if Path::new(DIST_DIR).join("index.html").is_file() {
+            return Ok((Self::Folder(DIST_DIR.into()), DIST_DIR.into()));
+        }
+        let installed = InstalledCourse::here();
+        if options.build {
+            installed.build_if_missing()?;
+        }
+        let dir = installed.site().ok_or_else(|| installed.missing())?;
+        Ok((Self::Folder(dir.to_owned()), STOCK_NAME.into()))
+    }
+
+    #[cfg(feature = "finish")]
+    fn start_preview(dir: &Path, options: &Options) -> Result<Self, CliError> {
+        // Every course takes its code and fonts from the stock site.
+        if options.build && Embedded::site().is_none() {
+            InstalledCourse::here().build_if_missing()?;
+        }
+        let url = format!("http://127.0.0.1:{}{}", options.port, options.base).parse().map_err(CliError)?;
+        Ok(Self::Preview(Preview::start(dir, url)?))
+    }
+
+    /// Returns false for a site without the room's placeholder file, such as one from an older release.
+    pub(super) fn supports_rooms(&self) -> bool {
+        match self {
+            Self::Embedded(files) => files.has_file(Room::PATH),
+            Self::Folder(dir) => dir.join(Room::PATH).is_file(),
+            #[cfg(feature = "finish")]
+            Self::Preview(_) => true,
+        }
+    }
+
+    pub(super) fn router(&self, base: &BasePath, room: Option<&Arc<Room>>) -> Router {
+        let room_routes = room.map(Room::router).unwrap_or_default();
+        match self {
+            Self::Embedded(files) => site::router(Path::new(""), *files, base, room_routes),
+            Self::Folder(dir) => site::router(dir, TokioBackend, base, room_routes),
+            #[cfg(feature = "finish")]
+            Self::Preview(preview) => {
+                let status_route = super::preview_status::router(base, preview.status(), room.cloned());
+                site::router(&preview.site(), TokioBackend, base, room_routes.merge(status_route))
+            }
+        }
+    }
+}

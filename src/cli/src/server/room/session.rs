@@ -1,0 +1,237 @@
+//! The state of an open room. Closing the room drops it.
+//!
+//! It does no I/O and reads no clock: callers pass in the time.
+
+use std::collections::BTreeMap;
+use std::net::IpAddr;
+use std::time::Duration;
+
+use serde::Serialize;
+
+use super::challenges::{ChallengeResults, ChallengeRow};
+use super::error::RoomError;
+use super::fields::Fields;
+use super::limits;
+use super::messages::{Answer, Question, SeatId, Submission, Update};
+use super::rate_limiter::RateLimiter;
+use super::seats::{Attendance, Seating, Seats};
+use crate::server::peer::Peer;
+
+#[derive(Debug, Default)]
+pub(super) struct Session {
+    room_id: String,
+    /// Increases whenever the [`ParticipantView`] changes.
+    participant_version: u64,
+    /// Increases whenever the [`PresenterView`] changes.
+    presenter_version: u64,
+    public_fields: Fields,
+    private_fields: Fields,
+    /// True if the presenter has raised the per-address limits, for a class that shares one address.
+    has_raised_limits: bool,
+    seats: Seats,
+    /// The attendance as of `presenter_version`.
+    attendance: Attendance,
+    /// Each seat's choices for the current question.
+    answers: BTreeMap<SeatId, Vec<u8>>,
+    challenges: ChallengeResults,
+    rate_limiter: RateLimiter,
+}
+
+#[derive(Debug, Serialize)]
+pub(super) struct ParticipantView<'a> {
+    #[serde(rename = "room")]
+    room_id: &'a str,
+    #[serde(rename = "at")]
+    version: u64,
+    #[serde(flatten)]
+    public_fields: &'a Fields,
+    #[serde(rename = "unseated", skip_serializing_if = "std::ops::Not::not")]
+    is_unseated: bool,
+}
+
+#[derive(Debug, Serialize)]
+pub(super) struct PresenterView<'a> {
+    #[serde(rename = "room")]
+    room_id: &'a str,
+    #[serde(rename = "at")]
+    version: u64,
+    #[serde(flatten)]
+    public_fields: &'a Fields,
+    #[serde(flatten)]
+    private_fields: &'a Fields,
+    #[serde(rename = "all")]
+    has_raised_limits: bool,
+    /// Following, independent and quiet seats.
+    #[serde(rename = "here")]
+    seat_counts: [usize; 3],
+    #[serde(rename = "answers")]
+    votes_per_choice: Vec<usize>,
+    #[serde(rename = "answered")]
+    answered_seat_count: usize,
+    #[serde(rename = "done")]
+    passed_challenges: Vec<ChallengeRow<'a>>,
+    #[serde(rename = "crowded")]
+    crowded_addresses: &'a [IpAddr],
+}
+
+impl Session {
+    pub(super) fn new(room_id: String) -> Self {
+        Self { room_id, participant_version: 1, presenter_version: 1, ..Self::default() }
+    }
+
+    pub(super) fn update(&mut self, update: Update, now: Duration) {
+        let previous_question = self.question();
+        let has_public_change = self.public_fields.update(update.public_fields);
+        let has_private_change = self.private_fields.update(update.private_fields);
+        if self.question() != previous_question {
+            self.answers.clear();
+        }
+
+        let has_limit_change = update.raises_limits.is_some_and(|raises| raises != self.has_raised_limits);
+        if has_limit_change {
+            self.has_raised_limits = !self.has_raised_limits;
+            self.rate_limiter = RateLimiter::default();
+            self.seats.clear_crowded_addresses();
+        }
+
+        if has_public_change {
+            self.participant_version += 1;
+        }
+        if has_public_change || has_private_change || has_limit_change {
+            self.presenter_version += 1;
+        }
+        self.refresh_attendance(now);
+    }
+
+    /// Records a participant's request, and returns whether the participant has a seat.
+    pub(super) fn check_in(&mut self, seat: SeatId, peer: Peer, is_following: Option<bool>, now: Duration) -> bool {
+        let seating = self.seats.check_in(seat, peer, is_following, self.has_raised_limits, now);
+        if let Seating::Seated { evicted: Some(evicted) } = seating {
+            self.answers.remove(&evicted);
+            self.challenges.remove_seat(evicted);
+            self.presenter_version += 1;
+        }
+        self.refresh_attendance(now);
+        seating != Seating::Refused
+    }
+
+    /// Counts a POST against the sender's rate limit, whether or not its body is valid.
+    pub(super) fn rate_limit(&mut self, peer: Peer, now: Duration) -> Result<(), RoomError> {
+        if peer.is_local {
+            return Ok(());
+        }
+        self.rate_limiter.take_token(peer.address, self.limit_multiplier(), now)
+    }
+
+    pub(super) fn submit(
+        &mut self,
+        seat: SeatId,
+        peer: Peer,
+        submission: Submission,
+        now: Duration,
+    ) -> Result<(), RoomError> {
+        if !self.check_in(seat, peer, None, now) {
+            return Err(RoomError::NoSeat);
+        }
+        let has_changed = match submission {
+            Submission::Answer(answer) => self.record_answer(seat, answer)?,
+            Submission::PassedChallenge(passed) => self.challenges.record(seat, passed)?,
+        };
+        if has_changed {
+            self.presenter_version += 1;
+        }
+        Ok(())
+    }
+
+    /// Recounts the seats, which go quiet and expire even when no request arrives.
+    pub(super) fn refresh_attendance(&mut self, now: Duration) {
+        let attendance = self.seats.attendance(now);
+        if attendance != self.attendance {
+            self.attendance = attendance;
+            self.presenter_version += 1;
+        }
+    }
+
+    pub(super) fn next_attendance_change(&self, now: Duration) -> Option<Duration> {
+        self.seats.next_attendance_change(now)
+    }
+
+    pub(super) fn room_id(&self) -> &str {
+        &self.room_id
+    }
+
+    pub(super) fn participant_version(&self) -> u64 {
+        self.participant_version
+    }
+
+    pub(super) fn presenter_version(&self) -> u64 {
+        self.presenter_version
+    }
+
+    /// Returns the factor for per-address limits.
+    pub(super) fn limit_multiplier(&self) -> u32 {
+        if self.has_raised_limits { limits::RAISED_MULTIPLIER } else { 1 }
+    }
+
+    pub(super) fn is_seated(&self, seat: SeatId) -> bool {
+        self.seats.contains(seat)
+    }
+
+    pub(super) fn run_code(&self, run_id: u64) -> Option<&str> {
+        self.challenges.run_code(run_id)
+    }
+
+    pub(super) fn participant_view(&self, is_seated: bool) -> ParticipantView<'_> {
+        ParticipantView {
+            room_id: &self.room_id,
+            version: self.participant_version,
+            public_fields: &self.public_fields,
+            is_unseated: !is_seated,
+        }
+    }
+
+    pub(super) fn presenter_view(&self) -> PresenterView<'_> {
+        let attendance = &self.attendance;
+        let choice_count = self.question().map_or(0, |question| question.choice_count);
+        PresenterView {
+            room_id: &self.room_id,
+            version: self.presenter_version,
+            public_fields: &self.public_fields,
+            private_fields: &self.private_fields,
+            has_raised_limits: self.has_raised_limits,
+            seat_counts: [attendance.following_count, attendance.independent_count, attendance.quiet_count],
+            votes_per_choice: (0..choice_count).map(|choice| self.count_votes(choice)).collect(),
+            answered_seat_count: self.answers.len(),
+            passed_challenges: self.challenges.rows(),
+            crowded_addresses: &attendance.crowded_addresses,
+        }
+    }
+
+    fn question(&self) -> Option<Question> {
+        Question::from_json(self.public_fields.get("ask"))
+    }
+
+    fn count_votes(&self, choice: usize) -> usize {
+        self.answers.values().flatten().filter(|&&vote| usize::from(vote) == choice).count()
+    }
+
+    /// Returns whether the seat's answer changed.
+    fn record_answer(&mut self, seat: SeatId, answer: Answer) -> Result<bool, RoomError> {
+        let question = self.question().ok_or(RoomError::QuestionClosed)?;
+        let is_current = question.id == answer.question_id && question.round == answer.round;
+        let is_revealed = self.public_fields.get("said")["id"] == question.id;
+        if !is_current || is_revealed {
+            return Err(RoomError::QuestionClosed);
+        }
+        if answer.choices.iter().any(|&choice| usize::from(choice) >= question.choice_count) {
+            return Err(RoomError::malformed(format_args!("the question has only {} choices", question.choice_count)));
+        }
+
+        let previous_choices = self.answers.remove(&seat).unwrap_or_default();
+        let has_changed = previous_choices != answer.choices;
+        if !answer.choices.is_empty() {
+            self.answers.insert(seat, answer.choices);
+        }
+        Ok(has_changed)
+    }
+}

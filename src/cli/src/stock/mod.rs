@@ -1,0 +1,59 @@
+//! Finds the stock course: its built site, and the lessons and styles that other courses reuse.
+//!
+//! A packaged program has all three [`embedded`]. Any other reads the lessons and styles from the source tree it was
+//! compiled from, and has to build the site once (see [`installed`]).
+
+pub(crate) mod embedded;
+pub(crate) mod installed;
+
+use std::path::{Path, PathBuf};
+
+use course::{Course, ReadCache, Stock};
+
+use crate::error::CliError;
+use embedded::Embedded;
+
+/// Returns the source files of the stock course.
+pub(crate) fn lessons() -> Stock {
+    let Some(sources) = Embedded::sources() else { return Stock::read(&project().join("content")) };
+    let files = sources.files(|path| path.starts_with("content/"));
+    files
+        .into_iter()
+        .filter_map(|(path, bytes)| {
+            let relative_path = path.strip_prefix("content/")?.to_owned();
+            let text = course::saved::text_of(&path, bytes.into_owned()).ok()?;
+            Some((relative_path, text))
+        })
+        .collect()
+}
+
+/// Reads the course in `dir`, including any stock lessons that it lists.
+pub(crate) fn read_course(dir: &Path) -> Result<Course, CliError> {
+    check_is_course(dir)?;
+    Course::read_cached(dir, &lessons(), &mut ReadCache::default())
+        .map_err(|problems| CliError::from_problems(&problems))
+}
+
+pub(crate) fn is_course(dir: &Path) -> bool {
+    dir.join("course.toml").exists()
+}
+
+/// Fails unless `dir` has a course. The error suggests a nearby course, if there is one.
+pub(crate) fn check_is_course(dir: &Path) -> Result<(), CliError> {
+    if is_course(dir) {
+        return Ok(());
+    }
+    let mut nearby_dirs = dir.ancestors().map(Path::to_owned).chain([dir.join("content")]);
+    let help = match nearby_dirs.find(|nearby| is_course(nearby)) {
+        Some(nearby) if nearby.as_os_str().is_empty() => "did you mean the current folder, `.`?".to_owned(),
+        Some(nearby) => format!("did you mean {}?", nearby.display()),
+        None => format!("`cutset new {}` starts a course there", dir.display()),
+    };
+    Err(CliError(format!("{} has no course.toml; {help}", dir.display())))
+}
+
+/// Returns the root of the source tree that this program was compiled from. It may no longer exist.
+pub(crate) fn project() -> PathBuf {
+    let root = Path::new(env!("CARGO_MANIFEST_DIR")).ancestors().nth(2);
+    root.expect("this crate is in src/cli").to_owned()
+}
