@@ -48,7 +48,8 @@ fn main() -> Result<(), Box<dyn Error>> {
 
 /// Collects the files under `dir`, except hidden files and compressed copies.
 ///
-/// A gzip copy is recorded with its original. Brotli copies are of no use, because browsers accept them only over HTTPS.
+/// A gzip copy is recorded with its original. Brotli copies are of no use, because browsers accept them only over
+/// HTTPS.
 fn collect_files(dir: &Path, prefix: &str, files: &mut Vec<InputFile>) -> Result<(), Box<dyn Error>> {
     for entry in fs::read_dir(dir)? {
         let disk_path = entry?.path().canonicalize()?;

@@ -1,7 +1,7 @@
 //! Builds the stock site for a program that doesn't embed it, such as one from `cargo install --git`.
 //!
-//! Cargo keeps the program's source in a checkout that we must not write to. So the source is copied to the user's cache
-//! and built there. The finished site is moved into place with one rename, so a half-built site is never served.
+//! Cargo keeps the program's source in a checkout that we must not write to. So the source is copied to the user's
+//! cache and built there. The finished site is moved into place with one rename, so a half-built site is never served.
 
 use std::ffi::OsStr;
 use std::fs::{self, File, TryLockError};

@@ -22,9 +22,9 @@ pub(super) fn print_failure(run_name: &str, failure: &Found) {
         original.at, original.promise, original.facts
     ));
     output::println(format_args!(
-        "Shrunk from {} to {} in {}. It now fails at {}: {}",
-        count_with_noun(failure.staged.script.len() as u64, "action"),
+        "Shrinking kept {} of {} and took {}. The shrunk run fails at {}: {}",
         failure.shrunk.script.len(),
+        count_with_noun(failure.staged.script.len() as u64, "action"),
         count_with_noun(failure.shrink_runs.into(), "run"),
         failure.shrunk_broken.at,
         failure.shrunk_broken.facts,

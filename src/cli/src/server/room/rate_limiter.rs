@@ -9,7 +9,8 @@ use super::limits;
 
 #[derive(Debug, Default)]
 pub(super) struct RateLimiter {
-    /// The time at which each bucket will be full again. Storing this instead of a count means no timer has to refill it.
+    /// The time at which each bucket will be full again. Storing this instead of a count means no timer has to refill
+    /// it.
     full_at: BTreeMap<IpAddr, Duration>,
 }
 

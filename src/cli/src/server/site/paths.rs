@@ -14,7 +14,8 @@ pub(super) fn is_hidden(path: &str) -> bool {
 
 /// Returns whether the path is under `embed/`, whose pages any site may show in a frame.
 ///
-/// Those pages have plain names. A path with an escape or a dot segment might lead out of the folder, so it doesn't count.
+/// Those pages have plain names. A path with an escape or a dot segment might lead out of the folder, so it doesn't
+/// count.
 pub(super) fn is_embeddable(path: &str, base: &BasePath) -> bool {
     let inside_embed = path.strip_prefix(base.as_str()).and_then(|rest| rest.strip_prefix("embed/"));
     inside_embed.is_some_and(|rest| !rest.contains(['%', '\\'])) && !is_hidden(path)

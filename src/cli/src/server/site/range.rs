@@ -57,7 +57,8 @@ enum ByteRange {
 }
 
 impl ByteRange {
-    /// Returns `None` for a header to ignore: other units, bad syntax, or multiple ranges, which the course never needs.
+    /// Returns `None` for a header to ignore: other units, bad syntax, or multiple ranges, which the course never
+    /// needs.
     fn parse(header: &str) -> Option<Self> {
         let (unit, list) = header.split_once('=')?;
         let mut ranges = list.split(',').map(|range| range.trim_matches([' ', '\t'])).filter(|range| !range.is_empty());

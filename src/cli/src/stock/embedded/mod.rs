@@ -1,8 +1,8 @@
 //! The stock site and its sources, compiled into the program by the feature `embed`, which `cargo xtask package` uses.
 //!
-//! Over plain HTTP, browsers accept nothing better than gzip, so code is stored gzipped and sent as it is. Pages resemble
-//! each other, so they share one Brotli stream with the sources, at a fifth of the size. Each page is gzipped when it is
-//! first requested.
+//! Over plain HTTP, browsers accept nothing better than gzip, so code is stored gzipped and sent as it is. Pages
+//! resemble each other, so they share one Brotli stream with the sources, at a fifth of the size. Each page is gzipped
+//! when it is first requested.
 
 mod backend;
 

@@ -134,7 +134,8 @@ impl<'a> Diagram<'a> {
         }
     }
 
-    /// Returns the left and right edges of a drawn operation. If its outcome is unknown, it runs to the end of the axis.
+    /// Returns the left and right edges of a drawn operation. If its outcome is unknown, it runs to the end of the
+    /// axis.
     fn extent(&self, index: u32) -> (u32, u32) {
         let op = op_at(self.history, index);
         let left = self.axis.x_by_event[&op.invoked.place];
