@@ -3,7 +3,7 @@
 // arrives or a file has been edited. Published sites don't have this script.
 
 /**
- * @typedef {object} Status written by `xtask/src/status.rs`, or by `cli/src/own_course/preview.rs`
+ * @typedef {object} Status written by `xtask/src/site/status.rs`, or by `cli/src/own_course/preview.rs`
  * @property {string} [step] the current step as a clause; empty when nothing is left to build
  * @property {boolean} [labs] whether the labs' code is built
  * @property {boolean} [reader] whether the playground's file reader is built
@@ -35,38 +35,50 @@ posterNotes[0]?.setAttribute('role', 'status');
 /** @param {Element} note @param {string} text */
 const setText = (note, text) => { if (note.textContent !== text) note.textContent = text; };
 
-/** Adds a hidden panel with a button that closes it. @param {string} attributes @param {string} content */
-function addPanel(attributes, content) {
-  document.body.insertAdjacentHTML('beforeend', `<aside ${attributes} hidden>${content}</aside>`);
-  const panel = /** @type {HTMLElement} */ (document.body.lastElementChild);
-  panel.querySelector('button')?.addEventListener('click', () => { panel.hidden = true; });
-  return panel;
+/** Creates the note in the page's corner. Returns a function that sets its text, or hides it if the text is empty. */
+function cornerNote() {
+  const [note, words, close] = ['aside', 'span', 'button'].map(name => document.createElement(name));
+  Object.assign(note, { className: 'plate-note', hidden: true });
+  note.dataset.draft = '';
+  note.setAttribute('aria-label', 'Draft');
+  words.setAttribute('role', 'status');
+  Object.assign(close, { className: 'btn', textContent: 'Close' });
+  close.addEventListener('click', () => {
+    note.hidden = true;
+    try { sessionStorage.setItem(DISMISSED, ''); } catch { /* storage is off */ }
+  });
+  note.append(close, words);
+  document.body.append(note);
+  return (/** @type {string} */ text, urgent = false) => {
+    if (words.textContent === text) return;
+    words.textContent = text;
+    note.hidden = !text || (!urgent && isDismissed());
+  };
 }
-const CLOSE = '<button class="btn">Close</button>';
-const corner = addPanel('class="plate-note" data-draft aria-label="Draft"', `${CLOSE}<span role="status"></span>`);
-const problemPanel = addPanel('class="course-errors" role="alert"', `<b></b>${CLOSE}<ol tabindex="0"></ol>`);
-const [[dismiss, cornerText], [problemCount, , problemList]] = [corner.children, problemPanel.children];
 
-let isDismissed = false;
-try { isDismissed = sessionStorage.getItem(DISMISSED) !== null; } catch { /* storage is off */ }
-dismiss.addEventListener('click', () => {
-  isDismissed = true;
-  try { sessionStorage.setItem(DISMISSED, ''); } catch { /* storage is off */ }
-});
-
-/** @param {string} text Empty to hide the note. */
-function sayInCorner(text, urgent = false) {
-  if (cornerText.textContent === text) return;
-  cornerText.textContent = text;
-  corner.hidden = !text || (!urgent && isDismissed);
+function isDismissed() {
+  try { return sessionStorage.getItem(DISMISSED) !== null; } catch { return false; }
 }
+
+const sayInCorner = cornerNote();
+
+const problemPanel = document.createElement('aside');
+problemPanel.className = 'course-errors';
+problemPanel.setAttribute('role', 'alert');
+let shownProblems = '';
 
 /** Lists the course's errors over the last good version, until they are fixed or closed. @param {string[]} problems */
 function showProblems(problems) {
-  if (problems.join('') === problemList.textContent) return;
-  problemPanel.hidden = problems.length === 0;
-  problemCount.textContent = `${problems.length === 1 ? 'One error' : `${problems.length} errors`}. This page updates when you save a fix.`;
-  problemList.replaceChildren(...problems.map(textContent => Object.assign(document.createElement('li'), { textContent })));
+  if (problems.join('\n') === shownProblems) return;
+  shownProblems = problems.join('\n');
+  if (problems.length === 0) return problemPanel.remove();
+  const [head, close, list] = ['b', 'button', 'ol'].map(name => document.createElement(name));
+  head.textContent = `${problems.length === 1 ? 'One error' : `${problems.length} errors`}. This page updates when you save a fix.`;
+  Object.assign(close, { className: 'btn', textContent: 'Close', onclick: () => problemPanel.remove() });
+  list.tabIndex = 0;
+  list.append(...problems.map(textContent => Object.assign(document.createElement('li'), { textContent })));
+  problemPanel.replaceChildren(head, close, list);
+  document.body.append(problemPanel);
 }
 
 /** @param {Status} status */

@@ -11,7 +11,10 @@ const place = document.createElement('span');
 const say = (text, label, act) => {
   place.textContent = text;
   if (!label) return;
-  const button = Object.assign(document.createElement('button'), { type: 'button', className: 'btn', textContent: label });
+  const button = document.createElement('button');
+  button.type = 'button';
+  button.className = 'btn';
+  button.textContent = label;
   button.addEventListener('click', act);
   place.append(' ', button);
 };
@@ -77,7 +80,10 @@ const begin = async size => {
   const fail = () => {
     if (!changed) return say('The course could not be kept for reading offline. The next page tries again. If you use an ad blocker, allow this site in it.');
     say(`The course can’t be kept for reading offline, because something on its way here changes ${changed}. `);
-    place.append(Object.assign(document.createElement('a'), { href: new URL('hosting/README.txt', base), textContent: 'What its host can do' }));
+    const link = document.createElement('a');
+    link.href = new URL('hosting/README.txt', base);
+    link.textContent = 'What its host can do';
+    place.append(link);
   };
   container.addEventListener('message', ({ data }) => { if (data.changed) { ({ changed } = data); fail(); } });
   const registration = await container.register(new URL('sw.js', base)).catch(console.debug);

@@ -1,5 +1,5 @@
 // @ts-check
-// Puts CodeMirror in the place of a repair's <textarea>, which still holds the text. `app::components::repair` says in the
+// Puts CodeMirror in the place of a repair's <textarea>, which still holds the text. `ui::components::repair` says in the
 // textarea's `data-` attributes which lines to mark.
 import { defaultKeymap, history, historyKeymap, indentWithTab } from '@codemirror/commands';
 import { bracketMatching, HighlightStyle, indentOnInput, StreamLanguage, syntaxHighlighting } from '@codemirror/language';

@@ -7,7 +7,9 @@ export const CURE = 'Check the connection, or allow this site in your ad blocker
 
 /** A note in a lab or above the text. With a `role`, screen readers announce it. */
 export const plateNote = (textContent, role) => {
-  const note = Object.assign(document.createElement('p'), { className: 'plate-note', textContent });
+  const note = document.createElement('p');
+  note.className = 'plate-note';
+  note.textContent = textContent;
   if (role) note.setAttribute('role', role);
   return note;
 };

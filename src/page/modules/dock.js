@@ -39,7 +39,10 @@ const dock = (plate, place) => {
   Object.assign(place.style, { minHeight: `${place.offsetHeight}px`, marginBlock: getComputedStyle(plate).marginBlock, zIndex: isOneColumn() ? 6 : 2 });
   place.style.setProperty('--column', `${place.offsetWidth}px`);
   plate.classList.add('is-docked');
-  const hide = Object.assign(document.createElement('button'), { className: 'btn is-quiet undock', type: 'button', textContent: 'Hide' });
+  const hide = document.createElement('button');
+  hide.className = 'btn is-quiet undock';
+  hide.type = 'button';
+  hide.textContent = 'Hide';
   hide.addEventListener('click', () => {
     if (document.activeElement === hide) docked.pressed.focus({ preventScroll: true });
     undock();

@@ -18,7 +18,8 @@ addEventListener('pageshow', boxes);   // browsers tick a box again that was tic
 
 // A browser that knows no layers of styles: the text is set plainly, and the labs stay away (main.css).
 if (root.classList.contains('is-bare')) {
-  document.querySelector('main').prepend(plateNote('You can read all of the text here. For the labs, and for the page as it is meant to look, this browser is too old: they need Chrome 108, Firefox 110 or Safari 16.4, or a newer one.'));
+  const note = plateNote('You can read all of the text here. For the labs, and for the page as it is meant to look, this browser is too old: they need Chrome 108, Firefox 110 or Safari 16.4, or a newer one.');
+  document.querySelector('main').prepend(note);
 }
 
 // Read from a folder, without a server: browsers take a folder's address for its list of files.

@@ -28,7 +28,8 @@ const cure = error => {
 };
 document.addEventListener('excuse', ({ target, detail: error }) => {
   const why = error ?? 'it ran into a bug. Reload the page to start it again.';
-  target.prepend(plateNote(typeof why === 'string'
+  const text = typeof why === 'string'
     ? `This lab could not be started: ${why}`
-    : `This lab could not be started. What you see is its first moment, and the account in words is complete. ${cure(why)}`, 'alert'));
+    : `This lab could not be started. What you see is its first moment, and the account in words is complete. ${cure(why)}`;
+  target.prepend(plateNote(text, 'alert'));
 });

@@ -2,7 +2,10 @@ import { show } from './dock.js';
 
 // A text's link to a moment of the lesson's own run.
 const momentOf = hash => /[#&;]run=/.test(hash) ? null : /[&;]ms=(\d{1,9})$/.exec(hash)?.[1];
-const seek = (plate, ms) => ms && plate.hasAttribute('data-mounted') && plate.dispatchEvent(new CustomEvent('revisit', { detail: ms * 1000 }));
+const seek = (plate, ms) => {
+  if (!ms || !plate.hasAttribute('data-mounted')) return;
+  plate.dispatchEvent(new CustomEvent('revisit', { detail: ms * 1000 }));
+};
 document.addEventListener('landed', ({ target }) => seek(target, momentOf(location.hash)));
 // One in the text beside the plate leaves its reader where they read.
 document.addEventListener('click', event => {

@@ -50,13 +50,23 @@ export const runOf = async plate => /[&;]run=([\w-]+)/.exec((await glue()).run_l
 export const changesOf = async plate => (await glue()).run_changes(plate);
 
 /** The labs' code with the chunk that works their controls. @returns {Promise<{ describe_controls(plate: HTMLElement): string, press_control(plate: HTMLElement, nth: number): void }>} */
-const remote = async () => (await import(/** @type {HTMLScriptElement} */ (one('script[data-boot]')).src)).loadChunks('remote');
+const remote = async () => {
+  const script = /** @type {HTMLScriptElement} */ (one('script[data-boot]'));
+  const boot = await import(script.src);
+  return boot.loadChunks('remote');
+};
 
 /** A live lab's controls, for the presenter. There are none while their code can't be fetched. @param {HTMLElement} plate */
-export const describeControls = plate => remote().then(app => JSON.parse(app.describe_controls(plate)), () => ({}));
+export const describeControls = async plate => {
+  const app = await remote().catch(() => null);
+  return app ? JSON.parse(app.describe_controls(plate)) : {};
+};
 
 /** @param {HTMLElement} plate @param {number} nth */
-export const pressControl = async (plate, nth) => (await remote()).press_control(plate, nth);
+export const pressControl = async (plate, nth) => {
+  const app = await remote();
+  app.press_control(plate, nth);
+};
 
 /** Starts a live lab anew: with a run, or as the lesson has it. A run that can't be opened leaves a note. @param {HTMLElement} plate @param {string} [code] */
 export const restart = async (plate, code) => {

@@ -1,5 +1,5 @@
 // @ts-check
-// Starts the presenter's window, and connects its components (`app::components::presenter`) to the other windows and the server.
+// Starts the presenter's window, and connects its components (`ui::components::presenter`) to the other windows and the server.
 
 import { UNASKED, asLeader, channel, close, cue, decide, findWays, hasScreen, lead, onChange, open, report } from './lead.js';
 import { make, one } from './marks.js';
