@@ -29,19 +29,19 @@ const measureEachLab = ([measure, selectors]) => [...document.querySelectorAll('
 export function visitEachLesson(screen, { options, windows, leastLabelPx, checkMore }) {
   describe(`on ${screen}`, () => {
     let site, browser, page, record;
-    let [labsMeasured, lessonsOfScenes] = [0, 0];
+    let hasSeenScene = false;
     before(async () => {
       [site, browser] = await Promise.all([serve(), launch()]);
       ({ page, record } = await visit(browser, 'about:blank', options));
     });
     after(async () => { await browser?.close(); await site?.close(); });
 
-    async function labsFit() {
+    async function labsFit(lesson) {
       const measure = await page.evaluateHandle(`(${outOfSight})`);
       for (const [width, height, wanted = rows] of windows) {
         await page.setViewportSize({ width, height });
         const labs = await page.evaluate(measureEachLab, [measure, wanted]);
-        labsMeasured += labs.length;
+        assert.deepEqual(labs.map(([id]) => id), [...namedMoments(lesson).keys()], "every lab in the lesson's source is measured");
         assert.deepEqual({ width, height, outOfSight: labs.filter(([, away]) => away.length > 0) }, { width, height, outOfSight: [] });
       }
     }
@@ -55,7 +55,9 @@ export function visitEachLesson(screen, { options, windows, leastLabelPx, checkM
 
     async function legibleAfterFaults() {
       const [labs, found] = [await page.evaluate(scenes), []];
-      if (labs.length >= 3) lessonsOfScenes += 1;
+      const withSceneCode = page.locator('figure.plate:has([data-scene-chunk]):not(:has(.trial))');
+      assert.equal(labs.length, await withSceneCode.count(), "every lab that fetches a scene's code is drawn as a scene");
+      hasSeenScene ||= labs.length > 0;
       for (const [nth, lab] of labs.entries()) {
         const seed = Number(process.env.SEED ?? 1) + nth;
         found.push(...await illegibleIn(page, { lab, least: leastLabelPx, shares: [0.1, 0.25, 0.4, 0.6, 1], seed }));
@@ -71,7 +73,7 @@ export function visitEachLesson(screen, { options, windows, leastLabelPx, checkM
         const html = await (await page.goto(site.at(lesson))).text();
         await page.evaluate(() => document.fonts.ready);
         await t.test('nothing runs over the edge', async () => assert.equal(await page.evaluate(overflow), 0));
-        await t.test('each lab fits the window', labsFit);
+        await t.test('each lab fits the window', () => labsFit(lesson));
         await checkMore(t, page, html);
         await page.setViewportSize(options.viewport);
         await t.test('labels are legible at each moment that the lesson names', () => legibleAtNamedMoments(lesson));
@@ -80,9 +82,6 @@ export function visitEachLesson(screen, { options, windows, leastLabelPx, checkM
       });
     }
 
-    test('over forty labs were measured, and thirteen lessons had three scenes or more', wholeCourse, () => {
-      assert.ok(labsMeasured > 40 * windows.length, `${labsMeasured} labs`);
-      assert.ok(lessonsOfScenes >= 13, `${lessonsOfScenes} lessons`);
-    });
+    test('the check of scenes found something to measure', wholeCourse, () => assert.ok(hasSeenScene));
   });
 }

@@ -30,6 +30,12 @@ export const lessons = () => readdirSync(dist, { withFileTypes: true })
     .map((lesson) => `${part.name}/${lesson.name}/`))
   .filter((path) => { try { return readFileSync(`${dist}/${path}index.html`, 'utf8').includes('data-lesson'); } catch { return false; } });
 
+/** The protocols that labs run, sorted. Only repairs use `scripts`. */
+export const labProtocols = () => readdirSync(fromRoot('src/protocols'), { withFileTypes: true })
+  .filter((entry) => entry.isDirectory() && entry.name !== 'scripts')
+  .map((entry) => entry.name)
+  .sort();
+
 /** The `cutset` command to serve with. */
 export function binary() {
   if (process.env.CUTSET) return process.env.CUTSET;

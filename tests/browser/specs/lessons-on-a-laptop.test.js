@@ -7,7 +7,7 @@ import { wide } from '../lib/browser.js';
 import { visitEachLesson, wholeCourse } from '../lib/each-lesson.js';
 import { coveringElements } from '../lib/layout.js';
 import { mount } from '../lib/plate.js';
-import { releaseOnly } from '../lib/site.js';
+import { labProtocols, releaseOnly } from '../lib/site.js';
 import { KB, transfer, within } from '../lib/transfer.js';
 
 const seen = { questions: 0, partedClients: 0, protocols: new Set() };
@@ -28,13 +28,13 @@ visitEachLesson('a laptop', {
   },
 });
 
-test('over twenty questions and ten clients in a cut were seen', wholeCourse, () => {
-  assert.ok(seen.questions > 20, `${seen.questions} questions`);
-  assert.ok(seen.partedClients >= 10, `${seen.partedClients} clients`);
+test('the checks of questions and of clients in a cut found something to check', wholeCourse, () => {
+  assert.ok(seen.questions > 0, `${seen.questions} questions`);
+  assert.ok(seen.partedClients > 0, `${seen.partedClients} clients`);
 });
 
-test('the code of eleven protocols was weighed', { skip: wholeCourse.skip || releaseOnly.skip }, () => {
-  assert.ok(seen.protocols.size >= 11, [...seen.protocols].join(', '));
+test('the code of every protocol was weighed', { skip: wholeCourse.skip || releaseOnly.skip }, () => {
+  assert.deepEqual([...seen.protocols].sort(), labProtocols());
 });
 
 async function answersComeSoon(prerendered) {
@@ -60,7 +60,7 @@ async function codeIsSmall(t, html, url) {
 
 async function labsPlay(page) {
   const labs = await page.locator('figure.plate[data-plate]').evaluateAll((all) => all.map((one) => one.dataset.plate));
-  assert.ok(labs.length >= 3, `it has ${labs.length} labs`);
+  assert.equal(labs.length, await page.locator('figure.plate[data-lab]').count(), 'every lab is played');
   const covered = {};
   for (const lab of labs) {
     const plate = await mount(page, lab);

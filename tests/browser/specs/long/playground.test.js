@@ -9,7 +9,7 @@ import { choose } from '../../lib/dropped.js';
 import { launchFirefox } from '../../lib/firefox.js';
 import { mount } from '../../lib/plate.js';
 import { FIRST, REPLAYED, onCommandLine, openPlayground } from '../../lib/playground.js';
-import { dist, lessons, serve } from '../../lib/site.js';
+import { dist, labProtocols, lessons, serve } from '../../lib/site.js';
 import { launchWebKit, missingWebKit } from '../../lib/webkit.js';
 
 let site, browser;
@@ -252,7 +252,7 @@ describe('every protocol', () => {
       if (!firsts.has(code)) firsts.set(code, [lesson, lab]);
     }
   }
-  test('has a lab', () => assert.ok(firsts.size >= 11));
+  test('has a lab', () => assert.deepEqual([...firsts.keys()].sort(), labProtocols()));
 
   for (const [code, [lesson, lab]] of firsts) {
     test(`${code}: ${lab} opens from its lesson as the same run, and the protocol's start plays`, async (t) => {
