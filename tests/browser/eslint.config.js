@@ -31,20 +31,16 @@ export default [
     },
   },
   {
-    files: ['src/page/**/*.js'],
+    files: ['{src,public}/**/*.js'],
     ...compat.configs['flat/recommended'],
     settings: { targets: ['chrome 108', 'firefox 110', 'safari 16.4'] },
   },
-  { files: ['src/page/**/*.js'], ...js.configs.recommended, languageOptions: { globals: globals.browser } },
+  { files: ['**/*.{js,mjs,cjs}'], ...js.configs.recommended },
+  { files: ['**/*.js'], languageOptions: { globals: globals.browser } },
+  { files: ['**/*.{mjs,cjs}'], languageOptions: { globals: globals.node } },
   { files: ['src/page/sw*.js'], languageOptions: { globals: { ...globals.serviceworker, kept: 'readonly' } } },
   {
     files: ['tests/**/*.{js,mjs}'],
-    // Scripts that are older than this check, and don't pass it.
-    ignores: [
-      'tests/browser/earlier/**', 'tests/browser/specs/{clients-in-a-cut,long/challenge,long/gestures}.test.js',
-      'tests/hosting/hosts.test.js',
-    ],
-    ...js.configs.recommended,
     // Tests run in Node, and send functions to the page.
     languageOptions: { globals: { ...globals.node, ...globals.browser } },
   },
