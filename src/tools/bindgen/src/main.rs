@@ -1,5 +1,7 @@
-//! wasm-bindgen's library behind the flags that this project and Trunk use. The official command also holds a test runner
-//! and a web server, so it takes longer to compile.
+//! A minimal `wasm-bindgen` command, with only the flags that this project and Trunk use.
+//!
+//! `cargo xtask` compiles it when it can't download the official command, which takes longer to compile because it
+//! comes with a test runner and a web server.
 
 use std::error::Error;
 use std::process::ExitCode;
@@ -14,8 +16,9 @@ fn main() -> ExitCode {
 }
 
 fn run(mut args: Parser) -> Result<(), Box<dyn Error>> {
-    let (mut bindgen, mut out_dir) = (Bindgen::new(), None);
-    // The official command's defaults.
+    let mut out_dir = None;
+    let mut bindgen = Bindgen::new();
+    // Match the official command's defaults.
     bindgen.typescript(true).omit_default_module_path(false);
     while let Some(arg) = args.next()? {
         match arg {
@@ -43,5 +46,7 @@ fn run(mut args: Parser) -> Result<(), Box<dyn Error>> {
             other => return Err(other.unexpected().into()),
         };
     }
-    bindgen.generate(out_dir.ok_or("--out-dir is missing")?).map_err(|error| format!("{error:#}").into())
+    let out_dir = out_dir.ok_or("--out-dir is missing")?;
+    // `{:#}` includes the error's causes.
+    bindgen.generate(out_dir).map_err(|error| format!("{error:#}").into())
 }
