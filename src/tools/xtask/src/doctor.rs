@@ -1,56 +1,55 @@
-//! What is installed, what is missing, and how to get it.
+//! `cargo xtask doctor`: lists the installed tools, and says how to get the missing ones.
 
-use crate::problem::Problem;
+use crate::error::{Error, Result};
 use crate::project::Project;
-use crate::system::System;
-use crate::tools::{self, npm, rustup};
-use crate::{browser, shell};
+use crate::system::programs::{self, Program};
+use crate::tools::{self, WASM_TARGET, npm, rustup};
+use crate::{shell, system};
 
-/// Looks at everything that any task needs. Fails if something is missing that no task installs by itself.
-pub(crate) fn run(project: &Project) -> Result<(), Problem> {
-    let mut missing = 0;
-    let rust = shell::version(&mut project.command("rustc"));
-    missing += line("Rust", rust, "https://rustup.rs");
-    missing += program(project, &browser::COMPILER);
+/// Fails only if Rust or a C compiler is missing, because no task works without them.
+pub(crate) fn run(project: &Project) -> Result<()> {
+    let rust_version = shell::read_version(&mut project.command("rustc"));
+    print_status("Rust", rust_version.as_deref(), "https://rustup.rs");
+    print_program_status(project, programs::C_COMPILER);
 
-    println!("\nInstalled when it is first needed:");
-    let target = rustup::has_target(project, tools::WASM).then(|| "installed".to_owned());
-    line(tools::WASM, target, &format!("rustup target add {}", tools::WASM));
+    println!("\nInstalled automatically on first use:");
+    let target_status = rustup::has_target(project, WASM_TARGET).then_some("installed");
+    print_status(WASM_TARGET, target_status, &format!("rustup target add {WASM_TARGET}"));
     for tool in [tools::TRUNK.pinned, tools::WASM_BINDGEN.pinned, npm::BINARYEN, npm::TERSER, npm::PAGEFIND] {
-        let found = tool.is_ready(project).then(|| tool.version.to_owned());
-        line(tool.package, found, "cargo xtask build (for those of npm, where npm is there)");
+        let version = tool.is_installed(project).then_some(tool.version);
+        print_status(tool.package, version, "`cargo xtask serve --release` installs it (npm packages need npm)");
     }
 
-    for (heading, programs) in [
-        ("For `cargo xtask test`, which installs them for root where the system has them", &browser::QUICK[..]),
-        ("For `test --only release` as well", &browser::SERVERS),
-        ("For `test --full` as well", &[browser::CHROMEDRIVER, browser::FIREFOX]),
-        ("For its tests in WebKit, which are left out without", &browser::WEBKIT),
+    for (heading, group) in [
+        ("Needed for `cargo xtask test`, which installs them when run as root", programs::QUICK_TIER),
+        ("Also needed for `test --only release`", programs::WEB_SERVERS),
+        ("Also needed for `test --full`", &[programs::CHROMEDRIVER, programs::FIREFOX]),
+        ("Optional, for the WebKit tests in `test --full`", programs::WEBKIT),
     ] {
         println!("\n{heading}:");
-        for needed in programs {
-            program(project, needed);
+        for &program in group {
+            print_program_status(project, program);
         }
     }
-    if missing == 0 { Ok(()) } else { Err(Problem::new("\nSomething is missing that nothing works without")) }
+
+    if rust_version.is_none() || programs::C_COMPILER.find(project).is_none() {
+        return Err(Error::new("\nEvery task needs both Rust and a C compiler"));
+    }
+    Ok(())
 }
 
-/// Prints one of the system's programs and returns how many are missing.
-fn program(project: &Project, needed: &browser::Needed) -> u32 {
-    let found = needed.find(project).map(|path| match shell::version(&mut project.command(&path)) {
+fn print_program_status(project: &Project, program: Program) {
+    let details = program.find(project).map(|path| match shell::read_version(&mut project.command(&path)) {
         Some(version) => format!("{version} ({})", path.display()),
         None => path.display().to_string(),
     });
-    line(needed.what, found, &browser::how(System::here(), &[needed]))
+    print_status(program.name, details.as_deref(), &system::install_hint(&[program]));
 }
 
-/// Prints one thing and returns how many are missing.
-fn line(what: &str, found: Option<String>, how: &str) -> u32 {
-    if let Some(found) = found {
-        println!("  ok       {what}: {found}");
-        0
-    } else {
-        println!("  missing  {what}: {how}");
-        1
+/// `details` is `None` for a missing tool.
+fn print_status(name: &str, details: Option<&str>, install_hint: &str) {
+    match details {
+        Some(details) => println!("  ok       {name}: {details}"),
+        None => println!("  missing  {name}: {install_hint}"),
     }
 }

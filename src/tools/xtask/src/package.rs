@@ -1,110 +1,103 @@
-//! Everything that a host needs, in one folder: the site as a zip, and a program with the site inside.
+//! `cargo xtask package`: the files that hosts download. These are the site as a zip, a `cutset` with the site
+//! embedded, and their checksums.
 
 use std::path::{Path, PathBuf};
 use std::process::Command;
 use std::{fs, thread};
 
-use crate::problem::Problem;
+use crate::error::{Error, Result};
 use crate::project::{Priority, Project};
-use crate::{shell, site, tools};
+use crate::site::release;
+use crate::snapshot::Snapshot;
+use crate::tools::rustup;
+use crate::{files, shell};
 
 const PROFILE: &str = "dist";
 
-/// What is packaged.
-#[derive(Clone, Debug)]
+#[derive(Clone, Debug, Default)]
 pub(crate) struct Options {
-    /// Where the site will be found, for the sitemap, for previews of links, and for the page for what is not found.
+    /// The site's public address, for the sitemap, link previews and the 404 page.
     pub(crate) url: Option<String>,
-    /// What the program is to run on, in Rust's words, unless that is a machine like this one.
+    /// The target triple to cross-compile for.
     pub(crate) target: Option<String>,
-    /// The site that is published now, as a folder or a zip: the new one keeps its frames.
-    pub(crate) keep: Option<PathBuf>,
+    /// The currently published site, as a directory or a zip. The new site keeps its frames.
+    pub(crate) old_site: Option<PathBuf>,
 }
 
-/// Builds the site and the program, and packs them.
-pub(crate) fn run(project: &Project, options: &Options) -> Result<(), Problem> {
-    let old = options.keep.as_deref().map(|old| old_site(project, old)).transpose()?;
-    let mut how = vec!["--profile", PROFILE];
-    let mut built = project.target();
+pub(crate) fn run(project: &Project, options: &Options) -> Result<()> {
+    let old_site = options.old_site.as_deref().map(|path| resolve_old_site(project, path)).transpose()?;
+    let mut cargo_args = vec!["--profile", PROFILE];
+    let mut binary_dir = project.target_dir();
     if let Some(target) = &options.target {
-        tools::rustup::ready_target(project, target)?;
-        how.extend(["--target", target]);
-        built.push(target);
+        rustup::ensure_target(project, target)?;
+        cargo_args.extend(["--target", target]);
+        binary_dir.push(target);
     }
-    site::build(project, &site::Options { url: options.url.clone(), ..site::Options::default() })?;
-    if let Some(old) = old {
-        // In `dist/`, of which both the program and the zip are made.
-        shell::run(packer(project).arg("--keep").arg(old).arg(project.dist()))?;
+    binary_dir.push(PROFILE);
+
+    release::build(project, &release::Options { url: options.url.clone(), ..release::Options::default() })?;
+    if let Some(old_site) = old_site {
+        // The old frames go into `dist/`, because both the binary and the zip are made from it.
+        shell::run(release_zip_command(project).arg("--keep").arg(old_site).arg(project.dist_dir()))?;
     }
-    let out = project.target().join("packaged");
-    println!("Building cutset with the site inside");
+
+    println!("Building cutset with the site embedded");
     thread::scope(|scope| {
-        // The program's last crate leaves a processor idle. If this fails, running the packer says why.
+        // The last crate leaves a core idle, so build `release-zip` meanwhile. Any error shows up when we run it.
         scope.spawn(|| {
-            shell::hear(project.cargo_at(Priority::Idle).args(["build", "--locked", "--package", "release-zip"]))
+            let mut cargo = project.cargo_with_priority(Priority::Idle);
+            shell::run_quietly(cargo.args(["build", "--locked", "--package", "release-zip"]))
         });
-        shell::run(&mut program(project.cargo(), &how))
+        shell::run(&mut embedded_build_command(project.cargo(), &cargo_args))
     })?;
-    built.push(PROFILE);
-    pack(project, &built, &out)?;
-    println!("Packed for hosts, in {}:", out.display());
-    for file in files(&out)? {
-        println!("  {}", file.display());
+
+    let out_dir = project.target_dir().join("packaged");
+    assemble(project, &binary_dir, &out_dir)?;
+    println!("Packaged in {}:", out_dir.display());
+    for file in Snapshot::of_dir(&out_dir).files() {
+        println!("  {}", out_dir.join(file).display());
     }
     Ok(())
 }
 
-/// Builds the site and the program for this machine, as hosts get it, and returns its path.
-pub(crate) fn build_program(project: &Project) -> Result<PathBuf, Problem> {
-    site::build(project, &site::Options::default())?;
-    shell::run(&mut program(project.cargo(), &["--profile", PROFILE]))?;
-    Ok(project.target().join(PROFILE).join("cutset"))
+/// Builds the `cutset` that hosts get, for this machine, and returns its path.
+pub(crate) fn build_binary(project: &Project) -> Result<PathBuf> {
+    release::build(project, &release::Options::default())?;
+    shell::run(&mut embedded_build_command(project.cargo(), &["--profile", PROFILE]))?;
+    Ok(project.target_dir().join(PROFILE).join("cutset"))
 }
 
-/// Compiles the program with the site inside. It is linked statically: one file that runs on any Linux of its kind of
-/// machine, and in a container with nothing else.
-pub(crate) fn program(mut cargo: Command, how: &[&str]) -> Command {
-    cargo.args(["rustc", "--locked", "--package", "cutset", "--features", "embed"]).args(how);
+/// Completes a cargo command to compile `cutset` with `dist/` embedded. The binary is statically linked, so it runs on
+/// any Linux distribution, and in an empty container.
+pub(crate) fn embedded_build_command(mut cargo: Command, extra_args: &[&str]) -> Command {
+    cargo.args(["rustc", "--locked", "--package", "cutset", "--features", "embed"]).args(extra_args);
     cargo.args(["--", "-Ctarget-feature=+crt-static"]);
     cargo
 }
 
-/// Puts the program with the site inside, the site as a zip and their digests into a new folder.
-pub(crate) fn pack(project: &Project, built: &Path, out: &Path) -> Result<(), Problem> {
-    let failed = |error: std::io::Error| Problem::new(format!("{} can't be written: {error}", out.display()));
-    if out.exists() {
-        fs::remove_dir_all(out).map_err(failed)?;
-    }
-    fs::create_dir_all(out).map_err(failed)?;
-    let program = ["cutset", "cutset.exe"].map(|name| built.join(name)).into_iter().find(|path| path.is_file());
-    let program = program.ok_or_else(|| Problem::new(format!("{} holds no cutset", built.display())))?;
-    fs::copy(&program, out.join(program.file_name().unwrap_or_default())).map_err(failed)?;
-    shell::hear(packer(project).arg(project.dist()).arg(out)).map(drop)
+/// Replaces the contents of `out_dir` with the binary, a zip of `dist/`, and their checksums.
+pub(crate) fn assemble(project: &Project, binary_dir: &Path, out_dir: &Path) -> Result<()> {
+    files::remove_dir_if_exists(out_dir)?;
+    fs::create_dir_all(out_dir).map_err(Error::io(out_dir))?;
+    let Some(name) = ["cutset", "cutset.exe"].into_iter().find(|name| binary_dir.join(name).is_file()) else {
+        return Err(Error::new(format!("no cutset binary in {}", binary_dir.display())));
+    };
+    fs::copy(binary_dir.join(name), out_dir.join(name)).map_err(Error::io(out_dir))?;
+    shell::run_quietly(release_zip_command(project).arg(project.dist_dir()).arg(out_dir))
 }
 
-fn packer(project: &Project) -> Command {
+fn release_zip_command(project: &Project) -> Command {
     let mut cargo = project.cargo();
     cargo.args(["run", "--quiet", "--locked", "--package", "release-zip", "--"]);
     cargo
 }
 
-/// Where the old site is, if it is there and the build leaves it alone.
-fn old_site(project: &Project, given: &Path) -> Result<PathBuf, Problem> {
-    let refused = |why: &dyn std::fmt::Display| Problem::new(format!("--keep {}: {why}", given.display()));
-    let old = given.canonicalize().map_err(|error| refused(&error))?;
-    if project.dist().canonicalize().is_ok_and(|dist| old.starts_with(dist)) {
-        return Err(refused(&"the build replaces dist/. Copy it elsewhere first, and name the copy"));
+/// Returns the old site's absolute path. Fails if it doesn't exist, or if the build would overwrite it.
+fn resolve_old_site(project: &Project, path: &Path) -> Result<PathBuf> {
+    let argument = format!("--keep {}", path.display());
+    let old_site = path.canonicalize().map_err(|error| Error::new(format!("{argument}: {error}")))?;
+    if project.dist_dir().canonicalize().is_ok_and(|dist_dir| old_site.starts_with(dist_dir)) {
+        return Err(Error::new(format!("{argument}: the build replaces dist/. Copy it elsewhere, and pass the copy")));
     }
-    Ok(old)
-}
-
-fn files(folder: &Path) -> Result<Vec<PathBuf>, Problem> {
-    let read = fs::read_dir(folder).and_then(Iterator::collect::<Result<Vec<_>, _>>);
-    let mut files: Vec<_> = read
-        .map_err(|error| Problem::new(format!("{}: {error}", folder.display())))?
-        .iter()
-        .map(fs::DirEntry::path)
-        .collect();
-    files.sort();
-    Ok(files)
+    Ok(old_site)
 }

@@ -1,4 +1,4 @@
-//! Where things are in the project, and how its commands are started.
+//! The project's directories, and commands that run in them.
 
 use std::env;
 use std::ffi::{OsStr, OsString};
@@ -10,9 +10,15 @@ use std::os::windows::fs::symlink_file as symlink;
 use std::path::{Path, PathBuf};
 use std::process::Command;
 
-use crate::problem::Problem;
+use crate::error::{Error, Result};
 
-/// The share of the processor that a command gets while others run.
+/// A checkout of the repository.
+#[derive(Clone, Debug)]
+pub(crate) struct Project {
+    pub(crate) root: PathBuf,
+}
+
+/// A command's CPU priority.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Priority {
     Normal,
@@ -20,117 +26,115 @@ pub(crate) enum Priority {
     Idle,
 }
 
-/// The project's folder.
-#[derive(Clone, Debug)]
-pub(crate) struct Project {
-    /// The workspace's root.
-    pub(crate) root: PathBuf,
-}
-
 impl Project {
-    /// The project that this was started in: cargo says where this crate lies when it runs it.
-    pub(crate) fn here() -> Self {
+    /// Returns the checkout in which `cargo xtask` was run.
+    pub(crate) fn current() -> Self {
         let crate_dir = env::var_os("CARGO_MANIFEST_DIR").unwrap_or_else(|| env!("CARGO_MANIFEST_DIR").into());
-        let root = Path::new(&crate_dir).ancestors().nth(3).expect("this crate lies in src/tools/xtask of the project");
+        let root = Path::new(&crate_dir).ancestors().nth(3).expect("this crate is in src/tools/xtask");
         Self { root: root.to_owned() }
     }
 
-    /// A path in the project.
-    pub(crate) fn at(&self, path: &str) -> PathBuf {
-        self.root.join(path)
+    pub(crate) fn path(&self, relative: &str) -> PathBuf {
+        self.root.join(relative)
     }
 
-    /// The built site.
-    pub(crate) fn dist(&self) -> PathBuf {
-        self.at("dist")
+    pub(crate) fn dist_dir(&self) -> PathBuf {
+        self.path("dist")
     }
 
-    /// Where cargo builds.
-    pub(crate) fn target(&self) -> PathBuf {
-        env::var_os("CARGO_TARGET_DIR").map_or_else(|| self.at("target"), |dir| self.root.join(dir))
+    pub(crate) fn target_dir(&self) -> PathBuf {
+        env::var_os("CARGO_TARGET_DIR").map_or_else(|| self.path("target"), |dir| self.root.join(dir))
     }
 
-    /// The folder for tools that are pinned for this project alone.
-    pub(crate) fn tools(&self) -> PathBuf {
-        self.at(".tools")
+    pub(crate) fn tools_dir(&self) -> PathBuf {
+        self.path(".tools")
     }
 
-    /// A command in the project's root that finds the project's tools before all others.
+    /// Returns a command that runs in the project's root, with the project's tools first on its `PATH`.
     pub(crate) fn command(&self, program: impl AsRef<OsStr>) -> Command {
         let mut command = Command::new(program);
-        command.current_dir(&self.root).env("PATH", self.path());
+        command.current_dir(&self.root).env("PATH", self.search_path());
         command
     }
 
-    /// The same toolchain's cargo that started this.
+    /// Returns a command for the cargo that started this process, so the toolchain stays the same.
     pub(crate) fn cargo(&self) -> Command {
-        self.command(cargo())
+        self.command(cargo_program())
     }
 
-    /// Like [`Self::cargo`], with a priority, where the system has a way to set one.
-    pub(crate) fn cargo_at(&self, priority: Priority) -> Command {
+    /// Like [`Self::cargo`], but runs under `nice` if the system has it.
+    pub(crate) fn cargo_with_priority(&self, priority: Priority) -> Command {
         let niceness = match priority {
             Priority::Normal => return self.cargo(),
             Priority::Low => "15",
             Priority::Idle => "19",
         };
-        let Some(nice) = self.find("nice") else { return self.cargo() };
+        let Some(nice) = self.find_program("nice") else { return self.cargo() };
         let mut command = self.command(nice);
-        // The progress bar belongs to the command in the foreground.
-        command.args(["-n", niceness]).arg(cargo()).env("CARGO_TERM_PROGRESS_WHEN", "never");
+        command.args(["-n", niceness]).arg(cargo_program());
+        // Leave the progress bar to the command in the foreground.
+        command.env("CARGO_TERM_PROGRESS_WHEN", "never");
         command
     }
 
-    /// Like [`Self::cargo`], but the finished programs go below `folder`. So a `cutset` with other features shares the
-    /// compiled crates without replacing the program that tests may be running.
-    pub(crate) fn cargo_into(&self, folder: &Path) -> Command {
+    /// Like [`Self::cargo`], but puts the final binaries under `dir`. This lets a `cutset` with other features share
+    /// the compiled crates without replacing the binary that tests may be running.
+    pub(crate) fn cargo_with_output_dir(&self, dir: &Path) -> Command {
+        let build_dir = env::var_os("CARGO_BUILD_BUILD_DIR").unwrap_or_else(|| self.target_dir().into());
         let mut cargo = self.cargo();
-        let shared = env::var_os("CARGO_BUILD_BUILD_DIR").unwrap_or_else(|| self.target().into());
-        cargo.env("CARGO_BUILD_BUILD_DIR", shared).env("CARGO_TARGET_DIR", folder);
+        cargo.env("CARGO_BUILD_BUILD_DIR", build_dir).env("CARGO_TARGET_DIR", dir);
         cargo
     }
 
-    /// Waits for an exclusive lock with this name, across threads and processes. It is held until the file is dropped.
-    pub(crate) fn lock(&self, name: &str) -> Result<File, Problem> {
-        let path = self.tools().join(format!("{name}.lock"));
-        let file = fs::create_dir_all(self.tools()).and_then(|()| File::create(&path));
-        file.and_then(|file| file.lock().map(|()| file)).map_err(Problem::at(&path))
+    /// Waits for an exclusive lock that works across threads and processes. Dropping the file releases it.
+    pub(crate) fn lock(&self, name: &str) -> Result<File> {
+        let dir = self.tools_dir();
+        fs::create_dir_all(&dir).map_err(Error::io(&dir))?;
+        let path = dir.join(format!("{name}.lock"));
+        let file = File::create(&path).map_err(Error::io(&path))?;
+        file.lock().map_err(Error::io(&path))?;
+        Ok(file)
     }
 
-    /// Moves a program among the project's tools, under this name.
-    pub(crate) fn move_tool(&self, program: &Path, name: &str) -> Result<(), Problem> {
-        fs::rename(program, self.vacate(&Path::new(name).with_extension(env::consts::EXE_EXTENSION))?)
-            .map_err(Problem::at(program))
+    /// Moves a program to `.tools/bin/NAME`.
+    pub(crate) fn move_into_tools(&self, program: &Path, name: &str) -> Result<()> {
+        let destination = self.prepare_tool_path(name)?;
+        fs::rename(program, destination).map_err(Error::io(program))
     }
 
-    /// Links a program among the project's tools.
-    pub(crate) fn link_tool(&self, program: &Path) -> Result<(), Problem> {
-        symlink(program, self.vacate(program)?).map_err(Problem::at(program))
+    /// Makes `.tools/bin/NAME` a symlink to a program.
+    pub(crate) fn link_into_tools(&self, program: &Path, name: &str) -> Result<()> {
+        let destination = self.prepare_tool_path(name)?;
+        symlink(program, destination).map_err(Error::io(program))
     }
 
-    /// Returns the place of a program of this name among the project's tools, after removing what was there.
-    fn vacate(&self, program: &Path) -> Result<PathBuf, Problem> {
-        let bin = self.tools().join("bin");
-        fs::create_dir_all(&bin).map_err(Problem::at(&bin))?;
-        let place = bin.join(program.file_name().unwrap_or_default());
-        // There may be none.
-        let _ = fs::remove_file(&place);
-        Ok(place)
+    /// Returns `.tools/bin/NAME`, after creating the directory and removing any older version.
+    fn prepare_tool_path(&self, name: &str) -> Result<PathBuf> {
+        let bin_dir = self.tools_dir().join("bin");
+        fs::create_dir_all(&bin_dir).map_err(Error::io(&bin_dir))?;
+        let path = bin_dir.join(executable_name(name));
+        let _ = fs::remove_file(&path);
+        Ok(path)
     }
 
-    /// The first program of that name on the path, the project's own tools first.
-    pub(crate) fn find(&self, program: &str) -> Option<PathBuf> {
-        let file = format!("{program}{}", env::consts::EXE_SUFFIX);
-        env::split_paths(&self.path()).map(|dir| dir.join(&file)).find(|path| path.is_file())
+    /// Searches the project's tools, and then the `PATH`. `program` may also be an absolute path.
+    pub(crate) fn find_program(&self, program: &str) -> Option<PathBuf> {
+        let file_name = executable_name(program);
+        env::split_paths(&self.search_path()).map(|dir| dir.join(&file_name)).find(|path| path.is_file())
     }
 
-    fn path(&self) -> OsString {
-        let ours = [self.tools().join("bin"), self.tools().join("node_modules/.bin")];
-        let theirs = env::var_os("PATH").unwrap_or_default();
-        env::join_paths(ours.into_iter().chain(env::split_paths(&theirs))).unwrap_or(theirs)
+    fn search_path(&self) -> OsString {
+        let tool_dirs = [self.tools_dir().join("bin"), self.tools_dir().join("node_modules/.bin")];
+        let inherited = env::var_os("PATH").unwrap_or_default();
+        env::join_paths(tool_dirs.into_iter().chain(env::split_paths(&inherited))).unwrap_or(inherited)
     }
 }
 
-fn cargo() -> OsString {
+/// Appends `.exe` on Windows.
+pub(crate) fn executable_name(program: &str) -> String {
+    format!("{program}{}", env::consts::EXE_SUFFIX)
+}
+
+fn cargo_program() -> OsString {
     env::var_os("CARGO").unwrap_or_else(|| "cargo".into())
 }

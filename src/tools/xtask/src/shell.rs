@@ -1,78 +1,87 @@
-//! Runs other programs: seen, when a person waits for them, or heard out, when only their failure is of interest.
+//! Runs other programs.
 
-use std::io::Read;
-use std::process::{Command, Stdio};
+use std::io::{self, Read as _};
+use std::path::Path;
+use std::process::{Command, ExitStatus, Stdio};
 use std::sync::mpsc;
 use std::thread::{self, ScopedJoinHandle};
 use std::time::Duration;
 
-use crate::problem::Problem;
+use crate::error::{Error, Result};
+use crate::timing::format_duration;
 
-/// Runs a command with its output on the screen.
-pub(crate) fn run(command: &mut Command) -> Result<(), Problem> {
-    let status = command.status().map_err(|error| not_started(command, &error))?;
-    if status.success() { Ok(()) } else { Err(Problem::new(format!("`{}` failed ({status})", words(command)))) }
+/// Runs a command with its output on the terminal.
+pub(crate) fn run(command: &mut Command) -> Result<()> {
+    let status = command.status().map_err(|error| launch_error(command, &error))?;
+    if status.success() { Ok(()) } else { Err(exit_error(command, status)) }
 }
 
-/// Runs a command and returns all that it printed, both streams in order; `Err` holds the same for a failed one.
-pub(crate) fn hear(command: &mut Command) -> Result<String, Problem> {
-    hear_within(command, Duration::MAX)
+/// Runs a command without showing its output. If it fails, the error includes the output.
+pub(crate) fn run_quietly(command: &mut Command) -> Result<()> {
+    run_captured(command)?;
+    Ok(())
 }
 
-/// Like [`hear`], but kills a command that has not ended in time.
-pub(crate) fn hear_within(command: &mut Command, limit: Duration) -> Result<String, Problem> {
-    let (mut reader, writer) = std::io::pipe().map_err(|error| not_started(command, &error))?;
-    let twin = writer.try_clone().map_err(|error| not_started(command, &error))?;
-    let mut child = command.stdout(twin).stderr(writer).spawn().map_err(|error| not_started(command, &error))?;
-    // The command holds our ends of the pipe: it would never read as closed while they are open.
+/// Runs a command and returns its stdout and stderr, interleaved. If it fails, the error includes them.
+pub(crate) fn run_captured(command: &mut Command) -> Result<String> {
+    run_captured_with_timeout(command, Duration::MAX)
+}
+
+/// Like [`run_captured`], but kills the command when the timeout expires.
+pub(crate) fn run_captured_with_timeout(command: &mut Command, timeout: Duration) -> Result<String> {
+    let (mut reader, stdout) = io::pipe().map_err(|error| launch_error(command, &error))?;
+    let stderr = stdout.try_clone().map_err(|error| launch_error(command, &error))?;
+    let mut child = command.stdout(stdout).stderr(stderr).spawn().map_err(|error| launch_error(command, &error))?;
+    // `command` still holds the pipe's write ends. Close them, or the reader would never reach the end.
     command.stdout(Stdio::null()).stderr(Stdio::null());
-    let (sender, output) = mpsc::channel();
+
+    let (sender, receiver) = mpsc::channel();
     thread::spawn(move || {
         let mut bytes = Vec::new();
         sender.send(reader.read_to_end(&mut bytes).map(|_| bytes))
     });
-    let Ok(bytes) = output.recv_timeout(limit) else {
-        // It may have ended just now.
+    let Ok(bytes) = receiver.recv_timeout(timeout) else {
+        // The child may have exited just now.
         let _ = child.kill().and_then(|()| child.wait());
-        return Err(Problem::new(format!("`{}` did not end within {}", words(command), spoken(limit))));
+        return Err(Error::new(format!("`{}` timed out after {}", format_command(command), format_duration(timeout))));
     };
-    let bytes = bytes.map_err(|error| not_started(command, &error))?;
-    let status = child.wait().map_err(|error| not_started(command, &error))?;
-    let said = String::from_utf8_lossy(&bytes).into_owned();
-    if status.success() { Ok(said) } else { Err(Problem::new(format!("{said}`{}` failed ({status})", words(command)))) }
+
+    let bytes = bytes.map_err(|error| launch_error(command, &error))?;
+    let status = child.wait().map_err(|error| launch_error(command, &error))?;
+    let output = String::from_utf8_lossy(&bytes).into_owned();
+    if status.success() { Ok(output) } else { Err(Error::new(format!("{output}{}", exit_error(command, status)))) }
 }
 
-/// Waits for work that runs in parallel, and returns its result.
-pub(crate) fn join<T>(work: ScopedJoinHandle<'_, T>) -> T {
-    work.join().expect("work returns its problems")
+/// Returns the first line of a command's stdout, or `None` if the command fails.
+pub(crate) fn read_first_line(command: &mut Command) -> Option<String> {
+    let output = command.output().ok().filter(|output| output.status.success())?;
+    let stdout = String::from_utf8_lossy(&output.stdout);
+    Some(stdout.lines().next().unwrap_or_default().trim().to_owned())
 }
 
-/// What a program says of its version, if it runs at all.
-pub(crate) fn version(command: &mut Command) -> Option<String> {
-    let output = command.arg("--version").output().ok()?;
-    let said = String::from_utf8_lossy(&output.stdout).into_owned();
-    output.status.success().then(|| said.lines().next().unwrap_or_default().trim().to_owned())
+pub(crate) fn read_version(command: &mut Command) -> Option<String> {
+    read_first_line(command.arg("--version"))
 }
 
-/// A command as a person would type it.
-pub(crate) fn words(command: &Command) -> String {
-    let program = std::path::Path::new(command.get_program());
-    let name = program.file_name().unwrap_or(program.as_os_str()).to_string_lossy();
-    let args = command.get_args().map(|arg| arg.to_string_lossy());
-    std::iter::once(name).chain(args).collect::<Vec<_>>().join(" ")
+/// Waits for a background job and returns its result.
+pub(crate) fn join<T>(job: ScopedJoinHandle<'_, T>) -> T {
+    job.join().expect("background jobs return errors instead of panicking")
 }
 
-/// A length of time as a person would say it: `0.4 s`, `3 min 12 s`.
-pub(crate) fn spoken(time: Duration) -> String {
-    let tenths = time.as_millis() / 100;
-    match tenths / 10 {
-        0..60 => format!("{}.{} s", tenths / 10, tenths % 10),
-        seconds => format!("{} min {:02} s", seconds / 60, seconds % 60),
-    }
+pub(crate) fn launch_error(command: &Command, error: &io::Error) -> Error {
+    Error::new(format!("could not run `{}`: {error}", format_command(command)))
 }
 
-fn not_started(command: &Command, error: &std::io::Error) -> Problem {
-    Problem::new(format!("`{}` could not be run: {error}", words(command)))
+pub(crate) fn exit_error(command: &Command, status: ExitStatus) -> Error {
+    Error::new(format!("`{}` failed ({status})", format_command(command)))
+}
+
+fn format_command(command: &Command) -> String {
+    let program = command.get_program();
+    let name = Path::new(program).file_name().unwrap_or(program);
+    let mut words = vec![name.to_string_lossy()];
+    words.extend(command.get_args().map(|arg| arg.to_string_lossy()));
+    words.join(" ")
 }
 
 #[cfg(test)]
@@ -80,24 +89,22 @@ mod tests {
     use super::*;
 
     #[test]
-    fn both_streams_are_heard_and_a_failure_is_told_with_them() {
-        let heard = hear(Command::new("sh").args(["-c", "echo one; echo two >&2"])).expect("the command works");
-        assert_eq!(heard, "one\ntwo\n");
-        let problem = hear(Command::new("sh").args(["-c", "echo why; exit 3"])).expect_err("the command fails");
-        assert!(problem.to_string().starts_with("why\n`sh -c "), "{problem}");
-        assert!(problem.to_string().contains('3'), "{problem}");
+    fn both_streams_are_captured_in_order() {
+        let output = run_captured(Command::new("sh").args(["-c", "echo one; echo two >&2"])).unwrap();
+        assert_eq!(output, "one\ntwo\n");
+    }
+
+    #[test]
+    fn an_error_includes_the_output_and_the_exit_status() {
+        let error = run_captured(Command::new("sh").args(["-c", "echo why; exit 3"])).unwrap_err().to_string();
+        assert!(error.starts_with("why\n`sh -c "), "{error}");
+        assert!(error.ends_with("3)"), "{error}");
     }
 
     #[test]
     fn a_command_that_hangs_is_killed() {
-        let problem = hear_within(Command::new("sleep").arg("600"), Duration::from_millis(100)).unwrap_err();
-        assert_eq!(problem.to_string(), "`sleep 600` did not end within 0.1 s");
-    }
-
-    #[test]
-    fn lengths_of_time_are_spoken_in_seconds_and_minutes() {
-        for (ms, words) in [(449, "0.4 s"), (59_990, "59.9 s"), (192_000, "3 min 12 s")] {
-            assert_eq!(spoken(Duration::from_millis(ms)), words);
-        }
+        let error =
+            run_captured_with_timeout(Command::new("sleep").arg("600"), Duration::from_millis(100)).unwrap_err();
+        assert_eq!(error.to_string(), "`sleep 600` timed out after 0.1 s");
     }
 }

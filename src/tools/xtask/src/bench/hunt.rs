@@ -1,39 +1,51 @@
-//! How fast the packaged program hunts, on one core.
+//! Measures `cutset hunt` on one core, with the binary that hosts get.
 
+use std::path::Path;
 use std::time::Instant;
 
-use super::{Options, peer_ms};
-use crate::problem::Problem;
+use super::measure::{MissedGoals, measure_baseline_ms, median};
+use crate::error::Result;
 use crate::project::Project;
 use crate::{package, shell};
 
-/// Five servers, and a write each 100 ms.
-const LAB: &str = "tests/browser/bench/hunted.toml";
-const RUNS: u32 = 300;
-/// How many times as fast as another simulator a hunted minute is to be.
-const TIMES_AS_FAST: f64 = 25.0;
+/// Five servers, and a write every 100 ms.
+const LAB_FILE: &str = "tests/browser/bench/hunted.toml";
+const SEED_COUNT: u32 = 300;
+const SAMPLE_COUNT: usize = 5;
+/// The goal, relative to the baseline simulator.
+const MIN_SPEEDUP: f64 = 25.0;
 
-/// Measures, in turn with the other simulator if there is one. Returns the goals that are missed.
-pub(super) fn run(project: &Project, options: &Options) -> Result<Vec<String>, Problem> {
-    let program = package::build_program(project)?;
-    let (mut own, mut ratios) = (Vec::new(), Vec::new());
-    for _ in 0..5 {
-        let started = Instant::now();
-        let mut hunt = project.command(&program);
-        shell::hear(hunt.args(["hunt", LAB, "--for", "60s", "--jobs", "1", "--seeds", &format!("0..{RUNS}")]))?;
-        let ms = started.elapsed().as_secs_f64() * 1e3 / f64::from(RUNS);
-        own.push(ms);
-        ratios
-            .extend(options.beside.as_deref().map(|command| peer_ms(project, command)).transpose()?.map(|it| it / ms));
+pub(super) fn run(project: &Project, baseline_command: Option<&str>) -> Result<MissedGoals> {
+    let cutset = package::build_binary(project)?;
+    let mut samples_ms = Vec::new();
+    let mut speedups = Vec::new();
+    // The two simulators take turns, so a change in the machine's load affects both.
+    for _ in 0..SAMPLE_COUNT {
+        let ms = measure_ms_per_seed(project, &cutset)?;
+        samples_ms.push(ms);
+        if let Some(command) = baseline_command {
+            speedups.push(measure_baseline_ms(project, command)? / ms);
+        }
     }
-    println!("A hunted minute of five servers: {:.1} ms", median(own).unwrap_or(f64::NAN));
-    let times = median(ratios).inspect(|times| println!("That is {times:.1} times as fast as the other simulator"));
-    let missed =
-        |times| format!("a hunt is {times:.1} times as fast as the other simulator, and the goal is {TIMES_AS_FAST}");
-    Ok(times.filter(|times| *times < TIMES_AS_FAST).map(missed).into_iter().collect())
+    println!("Hunting through one simulated minute of five servers: {:.1} ms", median(samples_ms));
+
+    let mut missed = MissedGoals::new();
+    if !speedups.is_empty() {
+        let speedup = median(speedups);
+        println!("That is {speedup:.1} times as fast as the other simulator");
+        if speedup < MIN_SPEEDUP {
+            missed.push(format!(
+                "a hunt is {speedup:.1} times as fast as the other simulator, but the goal is {MIN_SPEEDUP}"
+            ));
+        }
+    }
+    Ok(missed)
 }
 
-fn median(mut all: Vec<f64>) -> Option<f64> {
-    all.sort_by(f64::total_cmp);
-    all.get(all.len() / 2).copied()
+fn measure_ms_per_seed(project: &Project, cutset: &Path) -> Result<f64> {
+    let mut hunt = project.command(cutset);
+    hunt.args(["hunt", LAB_FILE, "--for", "60s", "--jobs", "1", "--seeds", &format!("0..{SEED_COUNT}")]);
+    let started = Instant::now();
+    shell::run_quietly(&mut hunt)?;
+    Ok(started.elapsed().as_secs_f64() * 1e3 / f64::from(SEED_COUNT))
 }

@@ -1,77 +1,75 @@
-//! What people wait for, measured beside its goal: `cargo xtask bench`.
+//! `cargo xtask bench`: runs the benchmarks, and compares the results with their goals.
 
+mod criterion;
+mod edits;
+mod fresh_clone;
 mod hunt;
-mod page;
+mod in_browser;
+mod measure;
 mod setup;
 mod simulator;
 
-use crate::problem::Problem;
-use crate::project::Project;
-use crate::shell;
+use std::process::ExitCode;
 
-/// What is measured.
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
+use crate::error::{Error, Result};
+use crate::project::Project;
+use measure::{MISSED_GOAL_PREFIX, MissedGoals};
+
+#[derive(Clone, Debug, Default)]
 pub(crate) struct Options {
-    /// One part alone.
+    /// The name of the only benchmark to run.
     pub(crate) only: Option<String>,
-    /// A shell command that plays a minute of five Raft servers in another simulator, and prints how many ms that took.
-    pub(crate) beside: Option<String>,
+    /// A shell command that runs five Raft servers for a minute in another simulator, and prints how many ms it took.
+    pub(crate) baseline_command: Option<String>,
 }
 
-/// Measures and prints, and returns a line for each goal that is missed.
-type Measure = fn(&Project, &Options) -> Result<Vec<String>, Problem>;
+/// Takes measurements and prints them.
+type Benchmark = fn(&Project, &Options) -> Result<MissedGoals>;
 
-const PARTS: [(&str, Measure); 7] = [
-    ("simulator", simulator::run),
-    ("hunt", hunt::run),
-    ("attack", |project, _| page::run(project, "attack")),
-    ("visit", |project, _| page::run(project, "visit")),
-    ("frames", |project, _| page::run(project, "frames")),
-    ("edits", |project, _| setup::edits(project)),
-    ("setup", |project, _| setup::new_machine(project)),
+const BENCHMARKS: [(&str, Benchmark); 7] = [
+    ("simulator", |project, options| simulator::run(project, options.baseline_command.as_deref())),
+    ("hunt", |project, options| hunt::run(project, options.baseline_command.as_deref())),
+    ("attack", |project, _| in_browser::run(project, "attack")),
+    ("visit", |project, _| in_browser::run(project, "visit")),
+    ("frames", |project, _| in_browser::run(project, "frames")),
+    ("edits", |project, _| edits::run(project)),
+    ("setup", |project, _| setup::run(project)),
 ];
 
-/// Measures all parts, or the one that is named. Says whether every goal was met.
-pub(crate) fn run(project: &Project, options: &Options) -> Result<bool, Problem> {
-    let wanted = |name: &str| options.only.as_deref().is_none_or(|only| only == name);
-    if !PARTS.iter().any(|(name, _)| wanted(name)) {
-        return Err(Problem::new(format!(
-            "there is no such part; there are {}",
-            PARTS.map(|(name, _)| name).join(", ")
-        )));
+/// Runs the selected benchmarks. The exit code is a failure if any goal was missed.
+pub(crate) fn run(project: &Project, options: &Options) -> Result<ExitCode> {
+    let mut selected = BENCHMARKS.to_vec();
+    if let Some(only) = &options.only {
+        selected.retain(|(name, _)| name == only);
+        if selected.is_empty() {
+            let names = BENCHMARKS.map(|(name, _)| name).join(", ");
+            return Err(Error::new(format!("unknown benchmark `{only}`; choose from {names}")));
+        }
     }
-    let mut missed = Vec::new();
-    for (_, measure) in PARTS.iter().filter(|(name, _)| wanted(name)) {
-        missed.extend(measure(project, options)?);
+
+    let mut missed = MissedGoals::new();
+    for (_, benchmark) in selected {
+        missed.extend(benchmark(project, options)?);
     }
     println!();
-    for line in &missed {
-        println!("{MISSES}{line}");
-    }
     if missed.is_empty() {
         println!("Every goal is met");
+        return Ok(ExitCode::SUCCESS);
     }
-    Ok(missed.is_empty())
+    for goal in missed {
+        println!("{MISSED_GOAL_PREFIX}{goal}");
+    }
+    Ok(ExitCode::FAILURE)
 }
-
-/// Runs the other simulator, and returns the milliseconds that it says it took.
-fn peer_ms(project: &Project, command: &str) -> Result<f64, Problem> {
-    let said = shell::hear(project.command("sh").args(["-c", command]))?;
-    let ms = said.split_whitespace().next().and_then(|word| word.parse::<f64>().ok());
-    ms.ok_or_else(|| Problem::new(format!("`{command}` has to print milliseconds, not `{}`", said.trim())))
-}
-
-/// Begins a line about a goal that is missed, here and in the benches of `tests/browser`.
-const MISSES: &str = "misses its goal: ";
 
 #[cfg(test)]
 mod tests {
     use super::*;
 
     #[test]
-    fn an_unknown_part_is_refused_with_the_names_of_all() {
-        let options = Options { only: Some("frame".into()), beside: None };
-        let problem = run(&Project::here(), &options).expect_err("nothing is measured");
-        assert!(problem.to_string().ends_with("simulator, hunt, attack, visit, frames, edits, setup"), "{problem}");
+    fn an_unknown_benchmark_is_rejected_with_the_valid_names() {
+        let options = Options { only: Some("frame".into()), ..Options::default() };
+        let error = run(&Project::current(), &options).unwrap_err();
+        assert!(error.to_string().ends_with("simulator, hunt, attack, visit, frames, edits, setup"), "{error}");
     }
 }

@@ -1,168 +1,126 @@
-//! How fast the simulator is: the same measurements natively and in WASM in Chromium, as one table.
+//! Measures the simulator natively and as WASM in Chromium, and prints both in one table.
 
-use super::{Options, peer_ms};
-use crate::problem::Problem;
+use std::process::Command;
+
+use super::criterion::{self, Measurement};
+use super::measure::{MissedGoals, measure_baseline_ms, median};
+use crate::error::{Error, Result};
 use crate::project::Project;
-use crate::{browser, code, shell, tools};
+use crate::site::wasm;
+use crate::{browser, shell, tools};
 
-/// What one measurement found, in nanoseconds.
-#[derive(Clone, Debug, PartialEq)]
-struct Measured {
-    name: String,
-    ns: f64,
+/// The benchmark that the speed goals apply to.
+const REFERENCE_RUN: &str = "5 servers, 5 in flight, 60 s";
+/// The native goal, relative to the baseline simulator.
+const MIN_SPEEDUP: f64 = 20.0;
+const SPEEDUP_SAMPLE_COUNT: usize = 5;
+/// The factor by which gossip's cost may grow with ten times the nodes.
+const MAX_GOSSIP_GROWTH: f64 = 15.0;
+
+#[derive(Clone, Copy)]
+struct Platform {
+    label: &'static str,
+    max_ns_per_event: f64,
 }
 
-/// The run that has goals: what an event of it may take, natively and in WASM, in ns.
-const GOALS: (&str, [f64; 2]) = ("5 servers, 5 in flight, 60 s", [100.0, 150.0]);
-/// How many times as fast as another simulator it is to be played, natively.
-const TIMES_AS_FAST: f64 = 20.0;
-/// How many times as much ten times the gossiping nodes may cost.
-const GOSSIP_GROWTH: f64 = 15.0;
+const NATIVE: Platform = Platform { label: "natively", max_ns_per_event: 100.0 };
+const WASM: Platform = Platform { label: "in WASM", max_ns_per_event: 150.0 };
 
-/// Measures, and prints the table. Returns the goals that are missed.
-pub(super) fn run(project: &Project, options: &Options) -> Result<Vec<String>, Problem> {
-    println!("Measuring natively, about three minutes");
-    let native_output = shell::hear(bench(project, "bench").arg("--").arg("--noplot"))?;
-    let peer = options.beside.as_deref().map(|command| beside(project, command)).transpose()?;
-    println!("Measuring in WASM, built as for the page, in Chromium");
-    let mut in_wasm = bench(project, code::PROFILE);
-    code::set_wasm_flags(&mut in_wasm, "").args(["--target", tools::WASM]);
-    let wasm_output = shell::hear(browser::with_wasm_runner(project, &mut in_wasm)?)?;
-    let (native, wasm) = (read(&native_output), read(&wasm_output));
-    print!("{}", table(&native, &wasm));
-    let mut missed = misses([&native, &wasm])?;
-    for (output, place) in [(&native_output, "natively"), (&wasm_output, "in WASM")] {
-        let growth = gossip_growth(output).ok_or_else(|| Problem::new(format!("gossip wasn't measured {place}")))?;
-        println!("Ten times the gossiping nodes, {place}: {growth:.1} times the cost");
-        if growth > GOSSIP_GROWTH {
-            missed.push(format!("gossip {place}: {growth:.1} times the cost, and the goal is {GOSSIP_GROWTH}"));
-        }
-    }
-    if let Some(times) = peer {
-        println!("A minute of five servers, natively: {times:.1} times as fast as the other simulator");
-        if times < TIMES_AS_FAST {
-            missed.push(format!("{times:.1} times as fast as the other simulator, and the goal is {TIMES_AS_FAST}"));
-        }
-    }
-    Ok(missed)
-}
+pub(super) fn run(project: &Project, baseline_command: Option<&str>) -> Result<MissedGoals> {
+    println!("Measuring natively (about three minutes)");
+    let native_output = shell::run_captured(cargo_bench(project, "bench").args(["--", "--noplot"]))?;
+    let speedup = baseline_command.map(|command| measure_speedup(project, command)).transpose()?;
 
-/// How many times as fast the run with goals is as a command says it is elsewhere: the median of pairs, one after the other.
-fn beside(project: &Project, command: &str) -> Result<f64, Problem> {
-    let mut ratios = Vec::new();
-    for _ in 0..5 {
-        let ms = peer_ms(project, command)?;
-        let brief = ["--", GOALS.0, "--noplot", "--warm-up-time", "0.5", "--measurement-time", "1.5"];
-        ratios.push(ms * 1e6 / with_goals(&read(&shell::hear(bench(project, "bench").args(brief))?))?.ns);
-    }
-    ratios.sort_by(f64::total_cmp);
-    Ok(ratios[ratios.len() / 2])
-}
+    println!("Measuring WASM in Chromium, with the app's release profile");
+    let mut cargo = cargo_bench(project, wasm::RELEASE_PROFILE);
+    wasm::set_rustflags(&mut cargo, "");
+    browser::set_wasm_runner(project, &mut cargo)?;
+    let wasm_output = shell::run_captured(cargo.args(["--target", tools::WASM_TARGET]))?;
 
-fn gossip_growth(output: &str) -> Option<f64> {
-    output.lines().find_map(|line| line.split_once("gossip growth: ")?.1.trim().parse().ok())
-}
+    let native_results = criterion::parse(&native_output);
+    let wasm_results = criterion::parse(&wasm_output);
+    print_table(&native_results, &wasm_results);
 
-fn with_goals(all: &[Measured]) -> Result<&Measured, Problem> {
-    let found = all.iter().find(|measured| measured.name.starts_with(GOALS.0));
-    found.ok_or_else(|| Problem::new(format!("no run called `{}` was measured", GOALS.0)))
-}
-
-/// Where an event takes too long, of what was measured natively and in WASM.
-fn misses(both: [&[Measured]; 2]) -> Result<Vec<String>, Problem> {
-    let mut missed = Vec::new();
-    for ((all, goal), place) in both.into_iter().zip(GOALS.1).zip(["natively", "in WASM"]) {
-        let Measured { name, ns } = with_goals(all)?;
-        let each = ns / count(name, " events").unwrap_or(1.0);
-        if each > goal {
-            missed.push(format!("an event of five servers, {place}: {each:.0} ns, and the goal is {goal} ns"));
+    let mut missed = MissedGoals::new();
+    missed.extend(check_event_cost(NATIVE, &native_results)?);
+    missed.extend(check_event_cost(WASM, &wasm_results)?);
+    missed.extend(report_gossip_growth(NATIVE, &native_output)?);
+    missed.extend(report_gossip_growth(WASM, &wasm_output)?);
+    if let Some(speedup) = speedup {
+        println!("A minute of five servers, natively: {speedup:.1} times as fast as the other simulator");
+        if speedup < MIN_SPEEDUP {
+            missed.push(format!("{speedup:.1} times as fast as the other simulator, but the goal is {MIN_SPEEDUP}"));
         }
     }
     Ok(missed)
 }
 
-fn bench(project: &Project, profile: &str) -> std::process::Command {
+fn cargo_bench(project: &Project, profile: &str) -> Command {
     let mut cargo = project.cargo();
     cargo.args(["bench", "--locked", "--package", "bench", "--bench", "speed", "--profile", profile]);
     cargo
 }
 
-/// Reads `NAME time: [LOW MIDDLE HIGH]`, in colours or not; a long name stands on the line before.
-fn read(said: &str) -> Vec<Measured> {
-    let mut name = String::new();
-    let mut found = Vec::new();
-    for line in said.lines().map(without_colours) {
-        let Some((before, times)) = line.split_once("time:   [") else {
-            name = line.trim().to_owned();
-            continue;
-        };
-        if !before.trim().is_empty() {
-            name = before.trim().to_owned();
-        }
-        let words: Vec<&str> = times.trim_end_matches(']').split_whitespace().collect();
-        if let [_, _, middle, unit, ..] = words[..]
-            && let (Ok(number), Some(scale)) = (middle.parse::<f64>(), scale(unit))
-        {
-            found.push(Measured { name: name.clone(), ns: number * scale });
-        }
+/// Times the baseline and the reference run in turns, and returns the median ratio.
+fn measure_speedup(project: &Project, baseline_command: &str) -> Result<f64> {
+    let args = ["--", REFERENCE_RUN, "--noplot", "--warm-up-time", "0.5", "--measurement-time", "1.5"];
+    let mut speedups = Vec::new();
+    for _ in 0..SPEEDUP_SAMPLE_COUNT {
+        let baseline_ns = measure_baseline_ms(project, baseline_command)? * 1e6;
+        let output = shell::run_captured(cargo_bench(project, "bench").args(args))?;
+        speedups.push(baseline_ns / find_reference_run(&criterion::parse(&output))?.time_ns);
     }
-    found
+    Ok(median(speedups))
 }
 
-/// How many nanoseconds a unit of Criterion's is.
-fn scale(unit: &str) -> Option<f64> {
-    match unit {
-        "ps" => Some(1e-3),
-        "ns" => Some(1.0),
-        "µs" | "us" => Some(1e3),
-        "ms" => Some(1e6),
-        "s" => Some(1e9),
-        _ => None,
+fn find_reference_run(results: &[Measurement]) -> Result<&Measurement> {
+    let reference = results.iter().find(|result| result.name.starts_with(REFERENCE_RUN));
+    reference.ok_or_else(|| Error::new(format!("no benchmark called `{REFERENCE_RUN}` was run")))
+}
+
+/// Returns a message if the goal is missed.
+fn check_event_cost(platform: Platform, results: &[Measurement]) -> Result<Option<String>> {
+    let Platform { label, max_ns_per_event } = platform;
+    let Some(ns) = find_reference_run(results)?.ns_per_event() else {
+        return Err(Error::new(format!("the benchmark `{REFERENCE_RUN}` has no event count in its name")));
+    };
+    let message = format!("one event with five servers, {label}: {ns:.0} ns, but the goal is {max_ns_per_event} ns");
+    Ok((ns > max_ns_per_event).then_some(message))
+}
+
+/// Prints the growth, and returns a message if the goal is missed.
+fn report_gossip_growth(platform: Platform, output: &str) -> Result<Option<String>> {
+    let label = platform.label;
+    let growth: f64 = output
+        .lines()
+        .filter_map(|line| line.split_once("gossip growth: "))
+        .find_map(|(_, number)| number.trim().parse().ok())
+        .ok_or_else(|| Error::new(format!("gossip wasn't measured {label}")))?;
+    println!("Gossip with ten times the nodes, {label}: {growth:.1} times the cost");
+    let message = format!("gossip {label}: {growth:.1} times the cost, but the goal is {MAX_GOSSIP_GROWTH}");
+    Ok((growth > MAX_GOSSIP_GROWTH).then_some(message))
+}
+
+fn print_table(native_results: &[Measurement], wasm_results: &[Measurement]) {
+    println!("\n{:<64} {:>11} {:>11} {:>24}", "", "native", "WASM", "rate: native, WASM");
+    for native in native_results {
+        let wasm = wasm_results.iter().find(|result| result.workload() == native.workload());
+        let native_time = format_ns(native.time_ns);
+        let wasm_time = wasm.map_or_else(|| "–".to_owned(), |wasm| format_ns(wasm.time_ns));
+        let rates: Vec<_> = [format_rate(native), wasm.and_then(format_rate)].into_iter().flatten().collect();
+        println!("{:<64} {native_time:>11} {wasm_time:>11} {:>24}", native.name, rates.join(", "));
     }
 }
 
-/// A line without the sequences that colour it on a terminal.
-fn without_colours(line: &str) -> String {
-    let mut plain = String::new();
-    let mut rest = line;
-    while let Some((before, after)) = rest.split_once("\u{1b}[") {
-        plain.push_str(before);
-        rest = after.split_once('m').map_or("", |(_, after)| after);
-    }
-    plain + rest
+fn format_rate(measurement: &Measurement) -> Option<String> {
+    let factor = measurement.real_time_factor()?;
+    Some(match measurement.ns_per_event() {
+        Some(ns) => format!("{factor:.0}× ({ns:.0} ns)"),
+        None => format!("{factor:.0}×"),
+    })
 }
 
-/// A row a measurement: how long one takes, and where its name says what it simulates, the rate of that.
-fn table(native: &[Measured], wasm: &[Measured]) -> String {
-    let mut text = format!("\n{:<64} {:>11} {:>11} {:>24}\n", "", "natively", "in WASM", "natively, in WASM");
-    for measured in native {
-        let in_wasm = wasm.iter().find(|other| what(&other.name) == what(&measured.name)).map(|other| other.ns);
-        let times = [Some(measured.ns), in_wasm].map(|ns| ns.map_or_else(|| "–".to_owned(), spoken));
-        let rates = [Some(measured.ns), in_wasm].map(|ns| ns.and_then(|ns| rate(&measured.name, ns)));
-        let rates: Vec<String> = rates.into_iter().flatten().collect();
-        text += &format!("{:<64} {:>11} {:>11} {:>24}\n", measured.name, times[0], times[1], rates.join(", "));
-    }
-    text
-}
-
-/// Simulated seconds per second, if the name has `, N s`, with the nanoseconds an event takes, if it has `, N events`.
-fn rate(name: &str, ns: f64) -> Option<String> {
-    let seconds = count(name, " s")?;
-    let events = count(name, " events").map_or_else(String::new, |events| format!(" ({:.0} ns)", ns / events));
-    Some(format!("{:.0}×{events}", seconds / (ns / 1e9)))
-}
-
-/// How many of a unit a name says are simulated.
-fn count(name: &str, unit: &str) -> Option<f64> {
-    what(name).split(", ").find_map(|part| part.strip_suffix(unit))?.trim().parse().ok()
-}
-
-/// A name without the memory that it tells of, which is not the same everywhere.
-fn what(name: &str) -> &str {
-    name.split("; ").next().unwrap_or_default()
-}
-
-fn spoken(ns: f64) -> String {
+fn format_ns(ns: f64) -> String {
     match ns {
         ..1e3 => format!("{ns:.0} ns"),
         ..1e6 => format!("{:.1} µs", ns / 1e3),
@@ -176,25 +134,18 @@ mod tests {
     use super::*;
 
     #[test]
-    fn what_criterion_prints_is_read_in_colours_and_over_two_lines() {
-        let plain = "5 servers, 60 s         time:   [9.4655 ms 9.5759 ms 9.6972 ms]";
-        let coloured = "\u{1b}[32mthe picture at 600 s\u{1b}[0m\n\u{1b}[32m\u{1b}[0m      time:   [\u{1b}[2m2.6 µs\u{1b}[0m \u{1b}[1m2.7 µs\u{1b}[0m \u{1b}[2m2.8 µs\u{1b}[0m]";
-        let read = read(&format!("Benchmarking\n{plain}\nFound 1 outlier\n{coloured}\n"));
-        let wanted = [("5 servers, 60 s", 9_575_900.0), ("the picture at 600 s", 2_700.0)];
-        assert_eq!(read, wanted.map(|(name, ns)| Measured { name: name.to_owned(), ns }));
+    fn native_and_wasm_have_separate_goals() {
+        let results = [Measurement { name: format!("{REFERENCE_RUN}, 1000 events; 9 KB"), time_ns: 120_000.0 }];
+        let missed = check_event_cost(NATIVE, &results).unwrap();
+        assert_eq!(missed.unwrap(), "one event with five servers, natively: 120 ns, but the goal is 100 ns");
+        assert_eq!(check_event_cost(WASM, &results).unwrap(), None);
+        assert!(check_event_cost(WASM, &[]).is_err());
     }
 
     #[test]
-    fn each_place_is_held_to_its_own_goal() {
-        let run = [Measured { name: format!("{}, 1000 events; 9 KB", GOALS.0), ns: 120_000.0 }];
-        let missed = misses([&run, &run]).expect("both have the run");
-        assert_eq!(missed, ["an event of five servers, natively: 120 ns, and the goal is 100 ns"]);
-        assert!(misses([&run, &[]]).is_err());
-    }
-
-    #[test]
-    fn a_name_that_says_what_is_simulated_gives_a_rate() {
-        assert_eq!(rate("5 servers, 60 s, 40000 events; 6000 KB", 6e6).as_deref(), Some("10000× (150 ns)"));
-        assert_eq!(rate("a lab's first picture", 6e6), None);
+    fn a_rate_is_shown_if_the_name_includes_a_duration() {
+        let rate = |name: &str| format_rate(&Measurement { name: name.to_owned(), time_ns: 6e6 });
+        assert_eq!(rate("5 servers, 60 s, 40000 events; 6000 KB").as_deref(), Some("10000× (150 ns)"));
+        assert_eq!(rate("a lab's first picture"), None);
     }
 }

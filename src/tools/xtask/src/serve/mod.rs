@@ -1,194 +1,107 @@
-//! Serves the site while it is built: first the text, then live labs, then the playground's file reader. That is the draft.
-//! `--watch` then keeps it up to date, and `--release` replaces it with the optimised site.
+//! `cargo xtask serve`: serves a draft while it is being built. The text comes first, then live labs, then the
+//! playground's file reader. After that, `--watch` keeps the draft up to date, or `--release` replaces it with the
+//! optimised site.
 //!
-//! One server runs throughout, on one folder, so open pages and an open room survive each step.
+//! One server runs on one directory throughout, so open pages and an open room survive each step.
 
-mod pages;
-mod progress;
+pub(crate) mod milestone;
+mod page_writer;
+mod server;
+mod session;
+mod status_writer;
 mod watch;
 
-use std::net::{IpAddr, SocketAddr, TcpListener};
+use std::net::{IpAddr, Ipv4Addr, SocketAddr, TcpListener};
 use std::path::Path;
-use std::process::{Child, Command};
-use std::thread;
 use std::time::Instant;
 
-use crate::draft::FunctionNames;
-use crate::problem::Problem;
+use crate::error::{Error, Result};
 use crate::project::{Priority, Project};
-use crate::snapshot::Stamp;
-use crate::status::Stage;
-use crate::tools::{self, npm};
-use crate::{draft, publish, shell, site};
-use pages::Pages;
-use progress::Progress;
+use crate::site::status::Stage;
+use crate::site::{cutset, release};
+use crate::timing::format_duration;
+use crate::{files, shell};
+use server::Server;
+use session::Session;
+use status_writer::StatusWriter;
+use watch::Watcher;
 
-/// The beginnings of the lines that report each milestone. The benchmarks wait for them.
-pub(crate) const TEXT_READY: &str = "The text is ready";
-pub(crate) const LABS_READY: &str = "The labs are live";
-pub(crate) const DRAFT_READY: &str = "The draft is complete";
-pub(crate) const SITE_READY: &str = "The site is finished";
-pub(crate) const FAILED: &str = "The build failed";
-pub(crate) use watch::{CHECKED, UPDATED, WATCHING};
+const DEFAULT_PORT: u16 = 8080;
 
-/// How the site is served.
 #[derive(Clone, Debug)]
 pub(crate) struct Options {
-    /// The address to listen at.
     pub(crate) bind: IpAddr,
-    /// The port to listen at.
     pub(crate) port: u16,
-    /// Whether the site is built again when a file changes.
     pub(crate) watch: bool,
-    /// Whether the optimised site was asked for.
     pub(crate) release: bool,
 }
 
-impl Options {
-    /// Whether the optimised site follows the draft. A room needs it, because the draft's WASM is too large for its Wi-Fi.
-    pub(crate) fn builds_release(&self) -> bool {
-        self.release || !self.watch && !self.bind.to_canonical().is_loopback()
+impl Default for Options {
+    fn default() -> Self {
+        Self { bind: Ipv4Addr::LOCALHOST.into(), port: DEFAULT_PORT, watch: false, release: false }
     }
 }
 
-/// Builds and serves, until it is interrupted.
-pub(crate) fn run(project: &Project, options: &Options) -> Result<(), Problem> {
-    // Better now than after minutes of building.
-    TcpListener::bind((options.bind, options.port)).map_err(|error| {
-        Problem::new(format!(
-            "nothing can be served at {}:{}: {error}\nAnother one may be free: `cargo xtask serve --port {}`",
-            options.bind,
-            options.port,
-            options.port.checked_add(1).unwrap_or(8080)
-        ))
-    })?;
-    if !options.watch && site::is_current(project, &site::Options::default()) {
-        println!("{SITE_READY}: nothing has changed since it was built");
-        let cutset = site::cutset(project, Priority::Normal)?;
-        return shell::run(&mut server(project, &cutset, &project.dist(), options));
+impl Options {
+    /// Serving other machines implies a release, because the draft's WASM is too large for a room's Wi-Fi.
+    pub(crate) fn needs_release(&self) -> bool {
+        let is_public = !self.bind.to_canonical().is_loopback();
+        self.release || (is_public && !self.watch)
     }
-    // The port is in the name, so that two servers don't write into each other's site.
-    let folder = project.target().join(format!("served-{}", options.port));
-    let watcher = options.watch.then(|| watch::Watcher::new(project));
-    let mut draft = Draft::serve(project, &folder, options)?;
-    if let Some(watcher) = watcher {
-        return watcher.run(&mut draft);
+
+    fn address(&self) -> SocketAddr {
+        SocketAddr::new(self.bind, self.port)
     }
-    let Draft { mut server, progress, pages, .. } = draft;
+}
+
+/// Builds and serves the site until interrupted.
+pub(crate) fn run(project: &Project, options: &Options) -> Result<()> {
+    let address = options.address();
+    // Fail now instead of after minutes of building.
+    check_address_is_free(address)?;
+
+    if !options.watch && release::is_up_to_date(project, &release::Options::default()) {
+        println!("{}: nothing has changed since it was built", milestone::SITE_READY);
+        let cutset = cutset::build(project, Priority::Normal)?;
+        return Server::start(project, &cutset, &project.dist_dir(), address)?.wait();
+    }
+
+    // The port is in the name, so two servers don't overwrite each other's site.
+    let site_dir = project.target_dir().join(format!("served-{}", options.port));
+    if options.watch {
+        // The watcher comes first, so it notices edits made during the first build.
+        let watcher = Watcher::new(project);
+        return watcher.run(&mut Session::start(project, &site_dir, options)?);
+    }
+
+    let Session { mut server, status, pages, .. } = Session::start(project, &site_dir, options)?;
+    // No more pages will be written, so stop that process.
     drop(pages);
-    if !options.builds_release() {
-        let address = SocketAddr::new(options.bind, options.port);
+    if !options.needs_release() {
         println!("Serving it at http://{address}/. For smaller, faster code and offline reading, add --release");
-    } else if let Err(problem) = release(project, &folder, &progress) {
-        eprintln!("{problem}");
-        println!("{FAILED}, so the draft stays up");
-        progress.set_failed(true);
+    } else if let Err(error) = replace_with_release(project, &site_dir, &status) {
+        eprintln!("{error}");
+        println!("{}, so the draft stays up", milestone::FAILED);
+        status.mark_failed();
     }
     server.wait()
 }
 
-/// A draft with live labs, and the processes that serve and write it.
-struct Draft<'a> {
-    project: &'a Project,
-    folder: &'a Path,
-    server: Server,
-    pages: Pages,
-    progress: Progress,
+fn check_address_is_free(address: SocketAddr) -> Result<()> {
+    let Err(error) = TcpListener::bind(address) else { return Ok(()) };
+    let next_port = address.port().checked_add(1).unwrap_or(DEFAULT_PORT);
+    Err(Error::new(format!(
+        "can't listen on {address}: {error}\nTry another port: `cargo xtask serve --port {next_port}`"
+    )))
 }
 
-impl<'a> Draft<'a> {
-    /// Builds the draft unless it is up to date, and serves it as soon as it has its text.
-    fn serve(project: &'a Project, folder: &'a Path, options: &Options) -> Result<Self, Problem> {
-        let names = if options.watch { FunctionNames::Keep } else { FunctionNames::Strip };
-        let next = if options.builds_release() { Stage::Release } else { Stage::Done };
-        let (started, stamp) = (Instant::now(), Stamp::new(project, folder.to_owned(), format!("{names:?}")));
-        let report = |milestone: &str| println!("{milestone} after {}", shell::spoken(started.elapsed()));
-        let cutset = draft::cutset_program(project);
-        let start = |pages, stage| {
-            let progress = Progress::start(folder, stage, options.watch);
-            let server = Server::start(&mut server(project, &cutset, folder, options))?;
-            Ok::<_, Problem>(Self { project, folder, server, pages, progress })
-        };
-        if stamp.is_current() && cutset.is_file() {
-            report(DRAFT_READY);
-            return start(Pages::new(project, folder, project.find(npm::PAGEFIND.program).as_deref()), next);
-        }
-        publish::clear(folder)?;
-        // Pages get the script that follows the build only if they find its status.
-        drop(Progress::start(folder, Stage::Labs, options.watch));
-        let draft = thread::scope(|scope| {
-            // The text has priority. The rest takes what it leaves of the processor.
-            let app = scope.spawn(|| shell::run(&mut draft::compile_app(project, Priority::Low)?));
-            let bindgen = scope.spawn(|| tools::WASM_BINDGEN.ready(project));
-            let pagefind = scope.spawn(|| npm::install_pagefind(project));
-            let editor = scope.spawn(|| crate::editor::bundle(project));
-            draft::cutset(project)?;
-            shell::join(editor);
-            let mut pages = Pages::new(project, folder, shell::join(pagefind).as_deref());
-            pages.write()?;
-            report(TEXT_READY);
-            let mut draft = start(pages, Stage::Labs)?;
-            shell::join(app).and(shell::join(bindgen))?;
-            draft::publish_app(project, names, folder)?;
-            draft.pages.write()?;
-            Ok::<_, Problem>(draft)
-        });
-        let mut draft = draft?;
-        draft.progress.set_stage(Stage::Reader);
-        report(LABS_READY);
-        draft::publish(&draft::reader(project)?, folder)?;
-        draft.pages.wait_until_checked()?;
-        draft.progress.set_stage(next);
-        if draft::has_npm_tools(project) {
-            stamp.save()?;
-        }
-        report(DRAFT_READY);
-        Ok(draft)
-    }
-}
-
-/// Builds `dist/` at low priority, and lays it over the draft.
-fn release(project: &Project, folder: &Path, progress: &Progress) -> Result<(), Problem> {
+/// Builds `dist/` at low priority, and copies it over the draft.
+fn replace_with_release(project: &Project, site_dir: &Path, status: &StatusWriter) -> Result<()> {
     println!("Building the optimised site in the background; it replaces the draft when it is done");
     let started = Instant::now();
-    shell::run(project.cargo_at(Priority::Low).args(["xtask", "build"]))?;
-    publish::overlay(&project.dist(), folder)?;
-    progress.set_stage(Stage::Done);
-    println!("{SITE_READY} after another {}", shell::spoken(started.elapsed()));
+    shell::run(project.cargo_with_priority(Priority::Low).args(["xtask", "build"]))?;
+    files::overlay(&project.dist_dir(), site_dir)?;
+    status.set_stage(Stage::Done);
+    println!("{} after another {}", milestone::SITE_READY, format_duration(started.elapsed()));
     Ok(())
-}
-
-/// A server, which ends when it is dropped.
-struct Server(Child);
-
-impl Server {
-    fn start(command: &mut Command) -> Result<Self, Problem> {
-        command.spawn().map(Self).map_err(|error| Problem::new(format!("the server did not start: {error}")))
-    }
-
-    fn is_running(&mut self) -> bool {
-        matches!(self.0.try_wait(), Ok(None))
-    }
-
-    fn wait(&mut self) -> Result<(), Problem> {
-        match self.0.wait() {
-            Ok(status) if !status.success() => Err(Problem::new(format!("the server has ended ({status})"))),
-            _ => Ok(()),
-        }
-    }
-}
-
-impl Drop for Server {
-    fn drop(&mut self) {
-        // It may have ended by itself.
-        let _ = self.0.kill();
-        let _ = self.0.wait();
-    }
-}
-
-fn server(project: &Project, cutset: &Path, site: &Path, options: &Options) -> Command {
-    let mut command = project.command(cutset);
-    command.arg("serve").arg(site);
-    command.args(["--bind", &options.bind.to_string(), "--port", &options.port.to_string()]);
-    command
 }

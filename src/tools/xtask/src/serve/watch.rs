@@ -1,168 +1,183 @@
-//! Keeps a draft up to date, and does no more than each change needs.
+//! Keeps a draft up to date, rebuilding only what each change affects.
 //!
-//! The tree is small, so it is polled: no service of the system is needed, and it works on every file system.
+//! The tree is small enough to poll. That needs no dependency, and works on every file system.
 
 use std::path::{Path, PathBuf};
-use std::thread::{self, sleep};
+use std::thread;
 use std::time::{Duration, Instant};
 
-use super::{Draft, FAILED};
-use crate::draft::FunctionNames;
-use crate::problem::Problem;
+use super::milestone;
+use super::session::Session;
+use crate::error::Result;
 use crate::project::{Priority, Project};
-use crate::snapshot::{self, Snapshot};
-use crate::{draft, shell};
+use crate::shell;
+use crate::site::cutset;
+use crate::site::draft::{self, FunctionNames};
+use crate::site::stamp::{CODE_PATHS, CONTENT_PATHS};
+use crate::snapshot::Snapshot;
 
-/// The beginnings of the lines that report each milestone.
-pub(crate) const WATCHING: &str = "Watching for changes";
-pub(crate) const UPDATED: &str = "The page is up to date";
-pub(crate) const CHECKED: &str = "Everything else is up to date";
+const POLL_INTERVAL: Duration = Duration::from_millis(25);
+/// The code has ten times as many files as the content, so it is polled less often.
+const POLLS_PER_CODE_POLL: u64 = 10;
+/// The crates that don't end up in a draft.
+const IGNORED_DIRS: [&str; 3] = ["src/tools/xtask", "src/tools/release-zip", "src/tools/bindgen"];
 
-const POLL: Duration = Duration::from_millis(25);
-/// The code has ten times as many files as the text, so it is polled less often.
-const POLLS_PER_CODE_POLL: usize = 10;
-
-/// The sources as they were last built.
 pub(super) struct Watcher {
-    text: Snapshot,
-    code: Snapshot,
-}
-
-/// The work that a change needs, from the least to the most.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-enum Need {
-    Nothing,
-    /// The pages, from the `cutset` that is running.
-    Pages,
-    /// The app's WASM.
-    App,
-    /// The app's WASM at once, then `cutset` for the posters.
-    Viz,
-    /// The same, and then the file reader.
-    Protocol,
-    /// Everything, before pages reload, because pages and WASM must agree on how a lab is encoded.
-    All,
-}
-
-fn need(path: &Path) -> Need {
-    // Editors keep their state in hidden files and in backups.
-    let is_editors = path.file_name().is_some_and(|name| name.to_string_lossy().starts_with(['.', '#']))
-        || path.to_string_lossy().ends_with('~');
-    if is_editors
-        || ["src/tools/xtask", "src/tools/release-zip", "src/tools/bindgen"].iter().any(|tool| path.starts_with(tool))
-    {
-        Need::Nothing
-    } else if snapshot::TEXT.iter().any(|folder| path.starts_with(folder)) {
-        Need::Pages
-    } else if path.starts_with("src/ui") {
-        Need::App
-    } else if path.starts_with("src/viz") {
-        Need::Viz
-    } else if path.starts_with("src/protocols") && !path.to_string_lossy().contains("config") {
-        // A lab's encoding depends only on its protocol's `config`.
-        Need::Protocol
-    } else {
-        Need::All
-    }
+    content: WatchedFiles,
+    code: WatchedFiles,
+    poll_count: u64,
 }
 
 impl Watcher {
     pub(super) fn new(project: &Project) -> Self {
         Self {
-            text: Snapshot::take(&project.root, &snapshot::TEXT),
-            code: Snapshot::take(&project.root, &snapshot::CODE),
+            content: WatchedFiles::new(project, CONTENT_PATHS),
+            code: WatchedFiles::new(project, CODE_PATHS),
+            poll_count: 0,
         }
     }
 
-    /// Rebuilds on each change until the server ends. What fails is reported, and tried again at the next change.
-    pub(super) fn run(mut self, draft: &mut Draft<'_>) -> Result<(), Problem> {
-        // A draft that was up to date has not been rendered by this process, and the first edit should be fast too.
-        let mut owed = if draft.pages.write().is_ok() { Need::Nothing } else { Need::Pages };
-        println!("{WATCHING}");
-        for nth in (0..POLLS_PER_CODE_POLL).cycle() {
-            if !draft.server.is_running() {
-                break;
-            }
-            sleep(POLL);
-            let changed = self.poll(draft.project, nth == 0);
-            let Some((most, path)) =
-                changed.iter().map(|path| (need(path), path)).max().filter(|(most, _)| *most != Need::Nothing)
-            else {
-                continue;
-            };
+    /// Rebuilds after each change, until the server exits. A failed rebuild is retried with the next change.
+    pub(super) fn run(mut self, session: &mut Session<'_>) -> Result<()> {
+        // If the draft was reused, the page writer's cache is still empty. Fill it, so the first edit is fast too.
+        let mut pending = if session.pages.write().is_ok() { Rebuild::Nothing } else { Rebuild::Pages };
+        println!("{}", milestone::WATCHING);
+        while session.server.is_running() {
+            thread::sleep(POLL_INTERVAL);
+            let Some(path) = self.poll(session.project) else { continue };
             println!("Changed: {}", path.display());
-            owed = owed.max(most);
-            match rebuild(draft, owed) {
-                Ok(()) => owed = Need::Nothing,
-                Err(problem) => {
-                    eprintln!("{problem}");
-                    println!("{FAILED}; waiting for the next change");
-                    draft.progress.set_failed(true);
+            pending = pending.max(Rebuild::for_path(&path));
+            match pending.run(session) {
+                Ok(()) => pending = Rebuild::Nothing,
+                Err(error) => {
+                    eprintln!("{error}");
+                    println!("{}; waiting for the next change", milestone::FAILED);
+                    session.status.mark_failed();
                 }
             }
         }
-        draft.server.wait()
+        session.server.wait()
     }
 
-    /// Returns the files that have changed, once an editor has finished writing them.
-    fn poll(&mut self, project: &Project, with_code: bool) -> Vec<PathBuf> {
-        let mut changed = settle(&mut self.text, || Snapshot::take(&project.root, &snapshot::TEXT));
-        if with_code {
-            changed.extend(settle(&mut self.code, || Snapshot::take(&project.root, &snapshot::CODE)));
+    /// Returns the changed file that needs the largest rebuild, if any needs one.
+    fn poll(&mut self, project: &Project) -> Option<PathBuf> {
+        let mut changed = self.content.take_changes(project);
+        if self.poll_count.is_multiple_of(POLLS_PER_CODE_POLL) {
+            changed.extend(self.code.take_changes(project));
         }
-        changed
+        self.poll_count += 1;
+        changed.retain(|path| Rebuild::for_path(path) != Rebuild::Nothing);
+        changed.into_iter().max_by_key(|path| Rebuild::for_path(path))
     }
 }
 
-/// Updates `seen` until two snapshots in a row agree, and returns the files that changed.
-fn settle(seen: &mut Snapshot, take: impl Fn() -> Snapshot) -> Vec<PathBuf> {
-    let mut changed = Vec::new();
-    loop {
-        let now = take();
-        if now == *seen {
-            return changed;
+struct WatchedFiles {
+    paths: &'static [&'static str],
+    last_seen: Snapshot,
+}
+
+impl WatchedFiles {
+    fn new(project: &Project, paths: &'static [&'static str]) -> Self {
+        Self { paths, last_seen: Snapshot::of_paths(&project.root, paths) }
+    }
+
+    /// Returns the files that changed since the last call. Editors save in several steps, so this waits until two
+    /// snapshots in a row agree.
+    fn take_changes(&mut self, project: &Project) -> Vec<PathBuf> {
+        let mut changed = Vec::new();
+        loop {
+            let current = Snapshot::of_paths(&project.root, self.paths);
+            if current == self.last_seen {
+                return changed;
+            }
+            changed.extend(self.last_seen.diff(&current).map(Path::to_owned));
+            self.last_seen = current;
+            thread::sleep(POLL_INTERVAL);
         }
-        changed.extend(seen.changed(&now).map(Path::to_owned));
-        *seen = now;
-        sleep(POLL);
     }
 }
 
-fn rebuild(draft: &mut Draft<'_>, need: Need) -> Result<(), Problem> {
-    let Draft { project, folder, pages, progress, .. } = draft;
-    let started = Instant::now();
-    let report = |milestone: &str| println!("{milestone} after {}", shell::spoken(started.elapsed()));
-    let app = || {
-        shell::run(&mut draft::compile_app(project, Priority::Normal)?)
-            .and_then(|()| draft::publish_app(project, FunctionNames::Keep, folder))
-    };
-    match need {
-        Need::Nothing | Need::Pages => drop(pages.write()?),
-        Need::App | Need::Viz | Need::Protocol => app()?,
-        Need::All => {
-            thread::scope(|scope| {
-                let app = scope.spawn(app);
-                draft::cutset(project).and(shell::join(app))
-            })?;
-            pages.restart();
-            pages.write()?;
+/// The work that a change requires, from least to most.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+enum Rebuild {
+    Nothing,
+    /// The pages, with the `cutset` that is already running.
+    Pages,
+    /// The app's WASM.
+    App,
+    /// The app's WASM, and after the reload `cutset`, which draws the posters.
+    Viz,
+    /// The same as `Viz`, and then the file reader.
+    Protocol,
+    /// Both the app and the pages before the reload, because they must agree on how a lab is encoded.
+    All,
+}
+
+impl Rebuild {
+    fn for_path(path: &Path) -> Self {
+        if is_editor_temp_file(path) || IGNORED_DIRS.iter().any(|dir| path.starts_with(dir)) {
+            Self::Nothing
+        } else if CONTENT_PATHS.iter().any(|dir| path.starts_with(dir)) {
+            Self::Pages
+        } else if path.starts_with("src/ui") {
+            Self::App
+        } else if path.starts_with("src/viz") {
+            Self::Viz
+        } else if path.starts_with("src/protocols") && !path.to_string_lossy().contains("config") {
+            // A lab's encoding depends only on its protocol's `config`.
+            Self::Protocol
+        } else {
+            Self::All
         }
     }
-    progress.reload_pages();
-    report(UPDATED);
-    if matches!(need, Need::Viz | Need::Protocol) {
-        draft::cutset(project)?;
-        pages.restart();
-        if pages.write()? > 0 {
-            progress.reload_pages();
+
+    fn run(self, session: &mut Session<'_>) -> Result<()> {
+        let Session { project, site_dir, pages, status, .. } = session;
+        let started = Instant::now();
+        match self {
+            Self::Nothing => return Ok(()),
+            Self::Pages => {
+                pages.write()?;
+            }
+            Self::App | Self::Viz | Self::Protocol => rebuild_app(project, site_dir)?,
+            Self::All => {
+                thread::scope(|scope| {
+                    let app_job = scope.spawn(|| rebuild_app(project, site_dir));
+                    cutset::build_minimal(project)?;
+                    shell::join(app_job)
+                })?;
+                pages.stop();
+                pages.write()?;
+            }
         }
+        status.reload_pages();
+        milestone::report(milestone::PAGE_UPDATED, started);
+
+        if matches!(self, Self::Viz | Self::Protocol) {
+            cutset::build_minimal(project)?;
+            pages.stop();
+        }
+        // A lesson may have changed together with the code, so even `App` writes the pages. That is cheap if none did.
+        if matches!(self, Self::App | Self::Viz | Self::Protocol) && pages.write()? > 0 {
+            status.reload_pages();
+        }
+        if matches!(self, Self::Protocol | Self::All) {
+            draft::publish_code(&draft::build_file_reader(project)?, site_dir)?;
+        }
+        pages.wait_for_link_check()?;
+        milestone::report(milestone::ALL_UPDATED, started);
+        Ok(())
     }
-    if need >= Need::Protocol {
-        draft::publish(&draft::reader(project)?, folder)?;
-    }
-    pages.wait_until_checked()?;
-    report(CHECKED);
-    Ok(())
+}
+
+fn rebuild_app(project: &Project, site_dir: &Path) -> Result<()> {
+    shell::run(&mut draft::cargo_for_app(project, "build", Priority::Normal)?)?;
+    draft::publish_app(project, FunctionNames::Keep, site_dir)
+}
+
+fn is_editor_temp_file(path: &Path) -> bool {
+    let name = path.file_name().unwrap_or_default().to_string_lossy();
+    name.starts_with(['.', '#']) || name.ends_with('~')
 }
 
 #[cfg(test)]
@@ -170,22 +185,33 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_change_of_a_lesson_builds_no_code() {
+    fn a_change_rebuilds_only_what_it_affects() {
         for (path, expected) in [
-            ("content/agreement/electing-a-leader.md", Need::Pages),
-            ("style/page.css", Need::Pages),
-            ("public/icon.svg", Need::Pages),
-            ("src/ui/src/lib.rs", Need::App),
-            ("src/viz/src/stage/node.rs", Need::Viz),
-            ("src/protocols/raft/src/words.rs", Need::Protocol),
-            ("src/protocols/raft/src/config.rs", Need::All),
-            ("src/cli/src/main.rs", Need::All),
-            ("src/sim/src/lib.rs", Need::All),
-            ("Cargo.lock", Need::All),
-            ("src/sim/src/.lib.rs.swp", Need::Nothing),
-            ("src/tools/xtask/src/main.rs", Need::Nothing),
+            ("content/agreement/electing-a-leader.md", Rebuild::Pages),
+            ("style/page.css", Rebuild::Pages),
+            ("public/hosting/README.txt", Rebuild::Pages),
+            ("src/ui/src/lib.rs", Rebuild::App),
+            ("src/viz/src/lib.rs", Rebuild::Viz),
+            ("src/protocols/raft/src/lib.rs", Rebuild::Protocol),
+            ("src/protocols/raft/src/config.rs", Rebuild::All),
+            ("src/cli/src/main.rs", Rebuild::All),
+            ("src/sim/src/lib.rs", Rebuild::All),
+            ("src/site-generator/src/lib.rs", Rebuild::All),
+            ("src/tools/compress/src/lib.rs", Rebuild::All),
+            ("Cargo.lock", Rebuild::All),
+            ("src/tools/bindgen/src/main.rs", Rebuild::Nothing),
+            ("src/tools/release-zip/src/main.rs", Rebuild::Nothing),
+            ("src/tools/xtask/src/main.rs", Rebuild::Nothing),
         ] {
-            assert_eq!(need(Path::new(path)), expected, "{path}");
+            assert!(Project::current().path(path).exists(), "{path} has moved, so check `Rebuild::for_path`");
+            assert_eq!(Rebuild::for_path(Path::new(path)), expected, "{path}");
+        }
+    }
+
+    #[test]
+    fn swap_and_backup_files_are_ignored() {
+        for path in ["src/sim/src/.lib.rs.swp", "src/sim/src/#lib.rs#", "src/sim/src/lib.rs~"] {
+            assert_eq!(Rebuild::for_path(Path::new(path)), Rebuild::Nothing, "{path}");
         }
     }
 }

@@ -1,47 +1,52 @@
-//! The tests of what hosts get, in `tests/hosting`.
+//! Runs `tests/hosting`, which tests the files that hosts download.
 
 use std::path::PathBuf;
 use std::time::Duration;
 
-use super::specs::Site;
-use crate::problem::Problem;
+use super::sites::Site;
+use crate::error::Result;
 use crate::project::{Priority, Project};
-use crate::shell::hear;
-use crate::{browser, package, site, tools};
+use crate::shell::{run_captured, run_quietly};
+use crate::site::cutset;
+use crate::system::programs;
+use crate::{browser, package, tools};
 
-pub(super) fn packaged(project: &Project) -> Result<String, Problem> {
-    run(project, &["hosts", "servers", "load", "own-course"], Duration::from_mins(15))
+pub(super) fn test_package(project: &Project) -> Result<String> {
+    run_tests(project, &["hosts", "servers", "load", "own-course"], Duration::from_mins(15))
 }
 
-pub(super) fn installed(project: &Project) -> Result<String, Problem> {
-    tools::TRUNK.ready(project).and_then(|()| tools::WASM_BINDGEN.ready(project))?;
-    // Cargo takes what it installs from git for any revision that it compiled there before, so our crates are removed.
-    hear(project.cargo().args(["clean", "--workspace", "--target-dir"]).arg(install_target(project)))?;
-    run(project, &["install"], Duration::from_hours(3))
+pub(super) fn test_cargo_install(project: &Project) -> Result<String> {
+    tools::TRUNK.ensure_installed(project)?;
+    tools::WASM_BINDGEN.ensure_installed(project)?;
+    // `cargo install --git` would reuse our crates even if they were compiled from another revision.
+    run_quietly(project.cargo().args(["clean", "--workspace", "--target-dir"]).arg(install_target_dir(project)))?;
+    run_tests(project, &["install"], Duration::from_hours(3))
 }
 
-fn install_target(project: &Project) -> PathBuf {
-    project.target().join("installed")
+fn install_target_dir(project: &Project) -> PathBuf {
+    project.target_dir().join("installed")
 }
 
-/// Runs these files. One that takes longer than `limit` counts as hung, and fails.
-fn run(project: &Project, tests: &[&str], limit: Duration) -> Result<String, Problem> {
-    Site::Release.ready(project)?;
-    browser::ready(project, &browser::SERVERS)?;
-    browser::install_drivers(project)?;
-    let [built, packaged] = ["embedded", "packaged-for-tests"].map(|name| project.target().join(name));
-    // As it is released but for its speed: a release build would take minutes.
-    hear(&mut package::program(project.cargo_into(&built), &[]))?;
-    package::pack(project, &built.join("debug"), &packaged)?;
-    hear(
+fn run_tests(project: &Project, names: &[&str], timeout_per_file: Duration) -> Result<String> {
+    Site::Release.prepare(project)?;
+    browser::set_up(project, programs::WEB_SERVERS)?;
+    browser::ensure_node_modules(project)?;
+
+    // Package a debug binary, because an optimised one would take minutes to build.
+    let build_dir = project.target_dir().join("embedded");
+    let package_dir = project.target_dir().join("packaged-for-tests");
+    run_quietly(&mut package::embedded_build_command(project.cargo_with_output_dir(&build_dir), &[]))?;
+    package::assemble(project, &build_dir.join("debug"), &package_dir)?;
+
+    run_captured(
         project
             .command("node")
             .args(["--test", "--test-concurrency=1", "--test-reporter=spec"])
-            .arg(format!("--test-timeout={}", limit.as_millis()))
-            .args(tests.iter().map(|name| format!("tests/hosting/{name}.test.js")))
-            .envs(browser::paths(project))
-            .env("CUTSET", site::cutset(project, Priority::Normal)?)
-            .env("CUTSET_PACKAGED", packaged)
-            .env("CUTSET_INSTALL_TARGET", install_target(project)),
+            .arg(format!("--test-timeout={}", timeout_per_file.as_millis()))
+            .args(names.iter().map(|name| format!("tests/hosting/{name}.test.js")))
+            .envs(browser::env_vars(project))
+            .env("CUTSET", cutset::build(project, Priority::Normal)?)
+            .env("CUTSET_PACKAGED", package_dir)
+            .env("CUTSET_INSTALL_TARGET", install_target_dir(project)),
     )
 }

@@ -1,25 +1,28 @@
-//! The checks of the Rust source.
+//! Runs rustfmt and Clippy.
 
-use std::process::Command;
-
-use crate::draft;
-use crate::problem::Problem;
+use crate::error::Result;
 use crate::project::{Priority, Project};
-use crate::shell::hear;
+use crate::shell::{run_captured, run_quietly};
+use crate::site::draft;
 
-pub(super) fn format(project: &Project) -> Result<String, Problem> {
-    hear(project.cargo().args(["fmt", "--all", "--check", "--", "--color", "never"]))
+const DENY_WARNINGS: [&str; 4] = ["--keep-going", "--", "-D", "warnings"];
+
+pub(super) fn check_formatting(project: &Project) -> Result<String> {
+    run_captured(project.cargo().args(["fmt", "--all", "--check", "--", "--color", "never"]))
 }
 
-/// Lints each configuration that is compiled, with warnings as errors.
-pub(super) fn clippy(project: &Project) -> Result<String, Problem> {
-    let lint =
-        |cargo: &mut Command, flags: &[&str]| hear(cargo.args(["--keep-going", "--", "-D", "warnings"]).args(flags));
-    for packages in ["--workspace --all-targets", "--package cutset --no-default-features"] {
-        lint(project.cargo().args(["clippy", "--locked"]).args(packages.split(' ')), &[])?;
-    }
-    let for_wasm = || draft::cargo_for_wasm(project, "clippy", Priority::Normal);
-    lint(&mut for_wasm()?, &[])?;
-    // Clippy's flags reach only our crates. With a profile that differs for them too, cargo keeps the results of both runs.
-    lint(for_wasm()?.env("CARGO_PROFILE_DRAFT_OVERFLOW_CHECKS", "false"), &["--cfg", "split"])
+/// Lints every configuration that we compile.
+pub(super) fn run_clippy(project: &Project) -> Result<String> {
+    let lint_native =
+        |args: &[&str]| run_quietly(project.cargo().args(["clippy", "--locked"]).args(args).args(DENY_WARNINGS));
+    lint_native(&["--workspace", "--all-targets"])?;
+    lint_native(&["--package", "cutset", "--no-default-features"])?;
+
+    let mut unsplit_app = draft::cargo_for_app(project, "clippy", Priority::Normal)?;
+    run_quietly(unsplit_app.args(DENY_WARNINGS))?;
+
+    let mut split_app = draft::cargo_for_app(project, "clippy", Priority::Normal)?;
+    // Clippy passes `--cfg` only to our crates. Changing their profile too makes cargo cache the two runs separately.
+    split_app.env("CARGO_PROFILE_DRAFT_OVERFLOW_CHECKS", "false");
+    run_captured(split_app.args(DENY_WARNINGS).args(["--cfg", "split"]))
 }

@@ -1,34 +1,38 @@
 //! The steps that run native code: cargo's tests, the lessons' claims, and hunts.
 
-use std::path::PathBuf;
+use std::path::Path;
 use std::process::Command;
 use std::{env, fs};
 
 use super::tally::Tally;
-use crate::problem::Problem;
+use crate::browser;
+use crate::error::{Error, Result};
 use crate::project::{Priority, Project};
-use crate::shell::hear;
-use crate::{browser, site};
+use crate::shell::{run_captured, run_quietly};
+use crate::site::cutset;
+use crate::system::programs;
 
-/// The share of its seeds that a test tries. `.cargo/config.toml` has the default.
-const SEEDS_PERCENT: &str = "CUTSET_SEEDS_PERCENT";
-/// Begins the line on which a lab of `tests/hunt` gives its number of seeds, and then its other flags.
-const HUNT_LINE: &str = "# hunt: --seeds 0..";
+/// Sets the percentage of its seeds that a test tries. The default is in `.cargo/config.toml`.
+const SEEDS_PERCENT_VAR: &str = "CUTSET_SEEDS_PERCENT";
+/// Each lab in `tests/hunt` has a line with this prefix, followed by its seed count and any other flags.
+const HUNT_LINE_PREFIX: &str = "# hunt: --seeds 0..";
+/// `cutset hunt` prints this when it had to cut runs short.
+const LIMIT_WARNING: &str = "A limit of the simulator stopped";
 
-pub(super) fn quick_tests(project: &Project) -> Result<String, Problem> {
-    hear(&mut cargo_test(project))
+pub(super) fn run_quick_tests(project: &Project) -> Result<String> {
+    run_captured(&mut cargo_test(project))
 }
 
-pub(super) fn full_tests(project: &Project) -> Result<String, Problem> {
-    hear(cargo_test(project).env(SEEDS_PERCENT, "100"))
+pub(super) fn run_full_tests(project: &Project) -> Result<String> {
+    run_captured(cargo_test(project).env(SEEDS_PERCENT_VAR, "100"))
 }
 
-pub(super) fn model_checking(project: &Project) -> Result<String, Problem> {
-    hear(cargo_test(project).args(["--package", "model-checking"]))
+pub(super) fn run_model_checker(project: &Project) -> Result<String> {
+    run_captured(cargo_test(project).args(["--package", "model-checking"]))
 }
 
-pub(super) fn downloads(project: &Project) -> Result<String, Problem> {
-    hear(cargo_test(project).args(["--package", "xtask", "--bins", "--", "--ignored"]))
+pub(super) fn run_download_tests(project: &Project) -> Result<String> {
+    run_captured(cargo_test(project).args(["--package", "xtask", "--bins", "--", "--ignored"]))
 }
 
 fn cargo_test(project: &Project) -> Command {
@@ -37,79 +41,97 @@ fn cargo_test(project: &Project) -> Command {
     cargo
 }
 
-fn cutset(project: &Project) -> Result<PathBuf, Problem> {
-    site::cutset(project, Priority::Normal)
+pub(super) fn check_all_claims(project: &Project) -> Result<String> {
+    let output = check_claims(project, &["--strict"])?;
+    // Guard against passing because the lessons weren't found.
+    if Tally::parse(&output).passed > 10 { Ok(output) } else { Err(Error::new(output + "too few claims were found")) }
 }
 
-pub(super) fn claims(project: &Project) -> Result<String, Problem> {
-    let output = replay_claims(project, &[])?;
-    if Tally::read(&output).passed > 10 { Ok(output) } else { Err(Problem::new(output + "too few claims were found")) }
+pub(super) fn check_lesson_claims(project: &Project, lesson_id: &str) -> Result<String> {
+    check_claims(project, &["--strict", "--lesson", lesson_id])
 }
 
-pub(super) fn claims_of(project: &Project, lesson: &str) -> Result<String, Problem> {
-    replay_claims(project, &["--lesson", lesson])
+pub(super) fn check_claims_with_other_seeds(project: &Project) -> Result<String> {
+    check_claims(project, &["--seeds", "0..30"])
 }
 
-fn replay_claims(project: &Project, flags: &[&str]) -> Result<String, Problem> {
-    hear(project.command(cutset(project)?).args(["claims", "--strict"]).args(flags))
+fn check_claims(project: &Project, flags: &[&str]) -> Result<String> {
+    let cutset = cutset::build(project, Priority::Normal)?;
+    run_captured(project.command(cutset).arg("claims").args(flags))
 }
 
-pub(super) fn luck(project: &Project) -> Result<String, Problem> {
-    hear(project.command(cutset(project)?).args(["claims", "--seeds", "0..30"]))
+pub(super) fn compare_with_real_systems(project: &Project) -> Result<String> {
+    browser::set_up(project, programs::REAL_SYSTEMS)?;
+    let cutset = cutset::build(project, Priority::Normal)?;
+    let dir = project.path("tests/real");
+    run_quietly(project.command("npm").args(["ci", "--no-audit", "--no-fund"]).current_dir(&dir))?;
+    // `npm test` runs one file at a time, because the coordination tests depend on real time.
+    run_captured(project.command("npm").arg("test").current_dir(&dir).env("CUTSET", cutset))
 }
 
-pub(super) fn real(project: &Project) -> Result<String, Problem> {
-    browser::ready(project, &browser::REAL)?;
-    let cutset = cutset(project)?;
-    hear(project.command("npm").args(["ci", "--no-audit", "--no-fund"]).current_dir(project.at("tests/real")))?;
-    // Its files run one after the other: the coordination service's histories are played in real time.
-    hear(project.command("npm").arg("test").current_dir(project.at("tests/real")).env("CUTSET", cutset))
+pub(super) fn run_short_hunts(project: &Project) -> Result<String> {
+    match env::var(SEEDS_PERCENT_VAR).unwrap_or_default().parse() {
+        Ok(seeds_percent) if seeds_percent > 0 => run_hunts(project, seeds_percent),
+        _ => Err(Error::new(format!("{SEEDS_PERCENT_VAR} must be a positive integer"))),
+    }
 }
 
-pub(super) fn short_hunts(project: &Project) -> Result<String, Problem> {
-    let percent = env::var(SEEDS_PERCENT).ok().and_then(|text| text.parse().ok()).filter(|&percent| percent > 0);
-    let percent = percent.ok_or_else(|| Problem::new(format!("{SEEDS_PERCENT} has to be a whole number above 0")))?;
-    hunts(project, percent)
+pub(super) fn run_full_hunts(project: &Project) -> Result<String> {
+    run_hunts(project, 100)
 }
 
-pub(super) fn full_hunts(project: &Project) -> Result<String, Problem> {
-    hunts(project, 100)
+fn run_hunts(project: &Project, seeds_percent: u64) -> Result<String> {
+    let cutset = cutset::build(project, Priority::Normal)?;
+    let dir = project.path("tests/hunt");
+    let entries = fs::read_dir(&dir).map_err(Error::io(&dir))?;
+    let mut lab_files: Vec<_> = entries.flatten().map(|entry| entry.path()).collect();
+    lab_files.retain(|file| file.extension().is_some_and(|extension| extension == "toml"));
+    lab_files.sort();
+
+    let mut output = String::new();
+    for lab_file in lab_files {
+        output += &run_hunt(project, &cutset, &lab_file, seeds_percent)?;
+    }
+    Ok(output)
 }
 
-fn hunts(project: &Project, percent: u64) -> Result<String, Problem> {
-    let (cutset, folder) = (cutset(project)?, project.at("tests/hunt"));
-    let files = fs::read_dir(&folder).map_err(Problem::at(&folder))?;
-    let mut labs: Vec<PathBuf> = files.flatten().map(|file| file.path()).collect();
-    labs.retain(|lab| lab.extension().is_some_and(|ending| ending == "toml"));
-    labs.sort();
-    let hunt = |lab: &PathBuf| {
-        let Some(flags) = hunt_flags(&fs::read_to_string(lab).map_err(Problem::at(lab))?, percent) else {
-            return Err(Problem::new(format!("{} needs a line such as `{HUNT_LINE}200`", lab.display())));
-        };
-        let output = hear(project.command(&cutset).arg("hunt").arg(lab).args(flags.split_whitespace()))?;
-        // Nothing is known of the rest of such a run, and these have no reason to flood.
-        if output.contains("A limit of the simulator stopped") { Err(Problem::new(output)) } else { Ok(output) }
+fn run_hunt(project: &Project, cutset: &Path, lab_file: &Path, seeds_percent: u64) -> Result<String> {
+    let lab_text = fs::read_to_string(lab_file).map_err(Error::io(lab_file))?;
+    let Some(flags) = parse_hunt_flags(&lab_text, seeds_percent) else {
+        return Err(Error::new(format!("{} needs a line such as `{HUNT_LINE_PREFIX}200`", lab_file.display())));
     };
-    labs.iter().map(hunt).collect()
+    let output = run_captured(project.command(cutset).arg("hunt").arg(lab_file).args(flags.split_whitespace()))?;
+    // A run that was cut short is only partly checked, and none of these labs should reach a limit.
+    if output.contains(LIMIT_WARNING) { Err(Error::new(output)) } else { Ok(output) }
 }
 
-/// Returns the flags that a lab gives for its hunt, with a share of its seeds.
-fn hunt_flags(lab: &str, percent: u64) -> Option<String> {
-    let line = lab.lines().find_map(|line| line.strip_prefix(HUNT_LINE))?;
-    let (seeds, others) = line.split_at(line.find(' ').unwrap_or(line.len()));
-    Some(format!("--seeds 0..{}{others}", (seeds.parse::<u64>().ok()? * percent).div_ceil(100)))
+/// Returns the flags on a lab's `# hunt:` line, with the seed count scaled and rounded up.
+fn parse_hunt_flags(lab_text: &str, seeds_percent: u64) -> Option<String> {
+    let line = lab_text.lines().find_map(|line| line.strip_prefix(HUNT_LINE_PREFIX))?;
+    let (full_count, other_flags) = line.split_at(line.find(' ').unwrap_or(line.len()));
+    let seed_count = (full_count.parse::<u64>().ok()? * seeds_percent).div_ceil(100);
+    Some(format!("--seeds 0..{seed_count}{other_flags}"))
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::snapshot::Snapshot;
 
     #[test]
-    fn a_short_hunt_has_fewer_seeds_and_the_same_other_flags() {
+    fn a_short_hunt_has_fewer_seeds_and_keeps_its_other_flags() {
         let lab = "id = 1\n# hunt: --seeds 0..50 --live 5s\n";
-        assert_eq!(hunt_flags(lab, 100).unwrap(), "--seeds 0..50 --live 5s");
-        assert_eq!(hunt_flags(lab, 1).unwrap(), "--seeds 0..1 --live 5s");
-        assert_eq!(hunt_flags("# hunt: --seeds 0..200", 5).unwrap(), "--seeds 0..10");
-        assert_eq!(hunt_flags("# hunt: --live 5s", 5), None);
+        assert_eq!(parse_hunt_flags(lab, 100).unwrap(), "--seeds 0..50 --live 5s");
+        assert_eq!(parse_hunt_flags(lab, 1).unwrap(), "--seeds 0..1 --live 5s");
+        assert_eq!(parse_hunt_flags("# hunt: --seeds 0..200", 5).unwrap(), "--seeds 0..10");
+        assert_eq!(parse_hunt_flags("# hunt: --live 5s", 5), None);
+    }
+
+    #[test]
+    fn the_limit_warning_matches_cutsets_wording() {
+        let dir = Project::current().path("src/cli/src");
+        let has_warning =
+            |file: &Path| fs::read_to_string(dir.join(file)).is_ok_and(|text| text.contains(LIMIT_WARNING));
+        assert!(Snapshot::of_dir(&dir).files().any(has_warning), "`cutset hunt` no longer prints `{LIMIT_WARNING}`");
     }
 }

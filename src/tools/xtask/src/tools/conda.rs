@@ -1,18 +1,18 @@
-//! Installs a tool from conda-forge, with a package manager that the machine already has.
+//! Installs a tool from conda-forge, if the machine already has a package manager for it.
 
 use std::fs;
 use std::time::Duration;
 
-use super::{Pinned, RustTool};
-use crate::problem::Problem;
+use super::{PinnedTool, RustTool};
+use crate::error::{Error, Result};
 use crate::project::Project;
 use crate::shell;
 
-/// The fastest first. They all take the same arguments.
+/// Fastest first. They all take the same arguments.
 const MANAGERS: [&str; 3] = ["micromamba", "mamba", "conda"];
 
-/// By default they retry for minutes when there is no network.
-const IMPATIENT: [(&str, &str); 5] = [
+/// Without these, the managers retry for minutes when there is no network.
+const FAIL_FAST_ENV: [(&str, &str); 5] = [
     ("CONDA_REMOTE_CONNECT_TIMEOUT_SECS", "3"),
     ("CONDA_REMOTE_READ_TIMEOUT_SECS", "10"),
     ("CONDA_REMOTE_MAX_RETRIES", "0"),
@@ -21,26 +21,27 @@ const IMPATIENT: [(&str, &str); 5] = [
 ];
 
 /// After this long, another source is likely to be faster.
-const TIME_LIMIT: Duration = Duration::from_secs(120);
+const TIMEOUT: Duration = Duration::from_secs(120);
 
-pub(super) fn install(project: &Project, tool: &RustTool) -> Result<(), Problem> {
-    let Pinned { package, program, version } = tool.pinned;
+pub(super) fn install(project: &Project, tool: &RustTool) -> Result<()> {
+    let PinnedTool { package, program, version } = tool.pinned;
     if !tool.is_on_conda_forge {
-        return Err(Problem::new("it has no package there"));
+        return Err(Error::new("no package is available"));
     }
-    let Some(manager) = MANAGERS.iter().find_map(|name| project.find(name)) else {
-        return Err(Problem::new(format!("none of {} is on the PATH", MANAGERS.join(", "))));
+    let Some(manager) = MANAGERS.iter().find_map(|name| project.find_program(name)) else {
+        return Err(Error::new(format!("none of {} is on the PATH", MANAGERS.join(", "))));
     };
-    let root = project.tools().join("conda");
-    let (prefix, packages) = (root.join(format!("{package}-{version}")), root.join("pkgs"));
-    // There may be none. An interrupted installation would make `create` refuse.
+    let conda_dir = project.tools_dir().join("conda");
+    let prefix = conda_dir.join(format!("{package}-{version}"));
+    // Leftovers from an interrupted installation would make `create` fail.
     let _ = fs::remove_dir_all(&prefix);
+
     let mut create = project.command(manager);
     create.args(["create", "--quiet", "--yes", "--override-channels", "--channel", "conda-forge", "--prefix"]);
-    create.arg(&prefix).arg(format!("{package}=={version}")).envs(IMPATIENT);
-    // Its downloads stay out of the user's home.
-    create.env("CONDA_PKGS_DIRS", &packages).env("CONDA_REGISTER_ENVS", "false");
-    shell::hear_within(&mut create, TIME_LIMIT)?;
-    // Linked, not copied: the programs find their libraries relative to their real place.
-    project.link_tool(&prefix.join("bin").join(program))
+    create.arg(&prefix).arg(format!("{package}=={version}")).envs(FAIL_FAST_ENV);
+    // Keep the downloads out of the user's home directory.
+    create.env("CONDA_PKGS_DIRS", conda_dir.join("pkgs")).env("CONDA_REGISTER_ENVS", "false");
+    shell::run_captured_with_timeout(&mut create, TIMEOUT)?;
+    // A copy wouldn't work, because the program finds its libraries relative to its real path.
+    project.link_into_tools(&prefix.join("bin").join(program), program)
 }

@@ -1,128 +1,127 @@
-//! The tools that building needs, each pinned to the version that this project is known to work with.
+//! Installs the build's tools, each pinned to a version that is known to work.
 //!
-//! They are installed into the project's own `.tools/` and nowhere else. A tool on the `PATH` is used if its version
-//! is the pinned one.
+//! They go into the project's `.tools/` and nowhere else. A tool on the `PATH` is used if it has the pinned version.
 
 mod compile;
 mod conda;
+mod download;
 pub(crate) mod npm;
-mod release;
 pub(crate) mod rustup;
 
 use std::time::Instant;
 
-use crate::problem::Problem;
+use crate::error::{Error, Result};
 use crate::project::Project;
 use crate::shell;
+use crate::timing::format_duration;
+use download::ReleaseLayout;
 
-use release::Release;
+pub(crate) const WASM_TARGET: &str = "wasm32-unknown-unknown";
 
-/// The target of the page's code.
-pub(crate) const WASM: &str = "wasm32-unknown-unknown";
-
-/// Builds the site. The newest that works with this project's Rust.
+/// Assembles the site. This is the newest version that works with the project's Rust.
 pub(crate) const TRUNK: RustTool = RustTool {
-    pinned: Pinned { package: "trunk", program: "trunk", version: "0.21.14" },
+    pinned: PinnedTool { package: "trunk", program: "trunk", version: "0.21.14" },
     substitute: None,
     is_on_conda_forge: true,
-    // From `.github/workflows/release.yaml` of trunk-rs/trunk.
-    release: Release {
-        origin: "https://github.com/trunk-rs/trunk",
-        archive: "releases/download/v{version}/trunk-{target}.tar.gz",
+    // From `.github/workflows/release.yaml` in trunk-rs/trunk.
+    release: ReleaseLayout {
+        base_url: "https://github.com/trunk-rs/trunk",
+        archive_path: "releases/download/v{version}/trunk-{target}.tar.gz",
         checksum_suffix: ".sha256",
-        folder: "",
+        dir_in_archive: "",
     },
 };
 
-/// Makes the WASM's glue. Must be the version of the library in `Cargo.toml`.
+/// Generates the WASM's JavaScript glue. Its version must match the library's in `Cargo.toml`.
 pub(crate) const WASM_BINDGEN: RustTool = RustTool {
-    pinned: Pinned { package: "wasm-bindgen-cli", program: "wasm-bindgen", version: "0.2.130" },
+    pinned: PinnedTool { package: "wasm-bindgen-cli", program: "wasm-bindgen", version: "0.2.130" },
     substitute: Some("bindgen"),
     is_on_conda_forge: false,
-    // From `.github/workflows/main.yml` of wasm-bindgen/wasm-bindgen.
-    release: Release {
-        origin: "https://github.com/wasm-bindgen/wasm-bindgen",
-        archive: "releases/download/{version}/wasm-bindgen-{version}-{target}.tar.gz",
+    // From `.github/workflows/main.yml` in wasm-bindgen/wasm-bindgen.
+    release: ReleaseLayout {
+        base_url: "https://github.com/wasm-bindgen/wasm-bindgen",
+        archive_path: "releases/download/{version}/wasm-bindgen-{version}-{target}.tar.gz",
         checksum_suffix: ".sha256sum",
-        folder: "wasm-bindgen-{version}-{target}",
+        dir_in_archive: "wasm-bindgen-{version}-{target}",
     },
 };
 
-/// Runs tests and benchmarks in WASM.
 pub(crate) const WASM_TEST_RUNNER: RustTool = RustTool {
-    pinned: Pinned { program: "wasm-bindgen-test-runner", ..WASM_BINDGEN.pinned },
+    pinned: PinnedTool { program: "wasm-bindgen-test-runner", ..WASM_BINDGEN.pinned },
     substitute: None,
     ..WASM_BINDGEN
 };
 
-/// A tool in its version.
 #[derive(Clone, Copy)]
-pub(crate) struct Pinned {
-    /// The name of its package.
+pub(crate) struct PinnedTool {
     pub(crate) package: &'static str,
-    /// The program that is used.
     pub(crate) program: &'static str,
-    /// The one version that is used.
     pub(crate) version: &'static str,
 }
 
-impl Pinned {
-    /// Whether the program that would be started is there in the right version.
-    pub(crate) fn is_ready(&self, project: &Project) -> bool {
-        project.find(self.program).is_some_and(|program| {
-            shell::version(&mut project.command(program))
-                .is_some_and(|said| said.split_whitespace().any(|word| word == self.version))
-        })
+impl PinnedTool {
+    /// Returns whether the program runs and reports the pinned version.
+    pub(crate) fn is_installed(&self, project: &Project) -> bool {
+        let Some(program) = project.find_program(self.program) else { return false };
+        let version_line = shell::read_version(&mut project.command(program)).unwrap_or_default();
+        version_line.split_whitespace().any(|word| word == self.version)
     }
 }
 
 /// A tool from crates.io that is also published as a binary.
 #[derive(Clone, Copy)]
 pub(crate) struct RustTool {
-    pub(crate) pinned: Pinned,
-    /// A package of this workspace that does the same work and compiles faster. Its profile has the same name.
+    pub(crate) pinned: PinnedTool,
+    /// A package in this workspace that does the same job and compiles faster. It has a cargo profile of the same name.
     substitute: Option<&'static str>,
     is_on_conda_forge: bool,
-    release: Release,
+    release: ReleaseLayout,
 }
 
-/// A source of tools: its name in messages, and the function that installs from it.
-type Source<'a> = (&'static str, &'a dyn Fn(&Project, &RustTool) -> Result<(), Problem>);
+#[derive(Clone, Copy)]
+struct Source<'a> {
+    /// Completes the message "Installed … from".
+    name: &'static str,
+    install: &'a dyn Fn(&Project, &RustTool) -> Result<()>,
+}
 
-/// In the order in which they are tried. Compiling takes minutes, so it comes last.
-const SOURCES: [Source<'static>; 3] =
-    [("conda-forge", &conda::install), ("its official release", &release::install), ("source", &compile::install)];
+/// Tried in order. Compiling takes minutes, so it comes last.
+const SOURCES: [Source<'static>; 3] = [
+    Source { name: "conda-forge", install: &conda::install },
+    Source { name: "its official release", install: &download::install },
+    Source { name: "source", install: &compile::install },
+];
 
 impl RustTool {
-    /// Installs the tool, unless it is there already.
-    pub(crate) fn ready(&self, project: &Project) -> Result<(), Problem> {
-        self.ready_from(project, &SOURCES)
+    pub(crate) fn ensure_installed(&self, project: &Project) -> Result<()> {
+        self.ensure_installed_from(project, &SOURCES)
     }
 
-    fn ready_from(&self, project: &Project, sources: &[Source<'_>]) -> Result<(), Problem> {
-        let is_ready = || self.pinned.is_ready(project);
-        if is_ready() {
+    fn ensure_installed_from(&self, project: &Project, sources: &[Source<'_>]) -> Result<()> {
+        if self.pinned.is_installed(project) {
             return Ok(());
         }
-        // Several builds may want a tool at once. The others wait here, and then find it.
         let _lock = project.lock(self.pinned.package)?;
-        if is_ready() {
+        // Another build may have installed it while we waited for the lock.
+        if self.pinned.is_installed(project) {
             return Ok(());
         }
-        let Pinned { program, version, .. } = self.pinned;
-        let (started, mut reasons) = (Instant::now(), String::new());
-        for (source, install) in sources {
+
+        let PinnedTool { program, version, .. } = self.pinned;
+        let started = Instant::now();
+        let mut failures = String::new();
+        for Source { name, install } in sources {
             match install(project, self) {
-                Ok(()) if is_ready() => {
-                    println!("Installed {program} {version} from {source} in {}", shell::spoken(started.elapsed()));
+                Ok(()) if self.pinned.is_installed(project) => {
+                    println!("Installed {program} {version} from {name} in {}", format_duration(started.elapsed()));
                     return Ok(());
                 }
-                Ok(()) => reasons += &format!("- from {source}: the program does not run on this machine\n"),
-                Err(problem) => reasons += &format!("- from {source}: {problem}\n"),
+                Ok(()) => failures += &format!("- from {name}: the program does not run on this machine\n"),
+                Err(error) => failures += &format!("- from {name}: {error}\n"),
             }
         }
-        Err(Problem::new(format!(
-            "{program} {version} could not be installed\n{reasons}\
+        Err(Error::new(format!(
+            "could not install {program} {version}\n{failures}\
              Check the network and try again, or put that version of {program} on the PATH"
         )))
     }

@@ -1,45 +1,43 @@
-//! The parts of the Rust toolchain that rustup adds on demand.
+//! Adds optional parts of the Rust toolchain on demand.
 
-use std::path::PathBuf;
+use std::path::Path;
 
-use crate::problem::Problem;
+use crate::error::{Error, Result};
 use crate::project::Project;
 use crate::shell;
 
-/// Whether the standard library's source is there, after asking rustup for it if it is missing.
-pub(crate) fn install_std_source(project: &Project) -> bool {
-    let has = || {
-        let printed = project.command("rustc").args(["--print", "sysroot"]).output();
-        printed.is_ok_and(|output| {
-            let sysroot = PathBuf::from(String::from_utf8_lossy(&output.stdout).trim());
-            sysroot.join("lib/rustlib/src/rust/library/std").is_dir()
-        })
-    };
-    let there = has() || {
-        let _lock = project.lock("rustup");
-        println!("Adding the standard library's source");
-        shell::run(project.command("rustup").args(["component", "add", "rust-src"])).is_ok() && has()
-    };
-    if !there {
-        println!("There is no source of the standard library (rustup would bring it): the page's code stays larger");
-    }
-    there
-}
-
-/// Sees to it that Rust can build for a target.
-pub(crate) fn ready_target(project: &Project, target: &str) -> Result<(), Problem> {
+pub(crate) fn ensure_target(project: &Project, target: &str) -> Result<()> {
     if has_target(project, target) {
         return Ok(());
     }
     let _lock = project.lock("rustup")?;
     println!("Adding the target {target}");
-    shell::run(project.command("rustup").args(["target", "add", target])).map_err(|problem| {
-        Problem::new(format!("{problem}\nThis needs Rust's target {target}: `rustup target add {target}`"))
-    })
+    shell::run(project.command("rustup").args(["target", "add", target]))
+        .map_err(|error| Error::new(format!("{error}\nThe build needs this Rust target: `rustup target add {target}`")))
 }
 
-/// Whether the standard library for a target is installed.
 pub(crate) fn has_target(project: &Project, target: &str) -> bool {
-    let printed = project.command("rustc").args(["--print", "target-libdir", "--target", target]).output();
-    printed.is_ok_and(|output| std::path::Path::new(String::from_utf8_lossy(&output.stdout).trim()).is_dir())
+    let lib_dir =
+        shell::read_first_line(project.command("rustc").args(["--print", "target-libdir", "--target", target]));
+    lib_dir.is_some_and(|dir| Path::new(&dir).is_dir())
+}
+
+/// Installs the standard library's source if it is missing. Warns and returns `false` if that fails.
+pub(crate) fn ensure_std_source(project: &Project) -> bool {
+    if has_std_source(project) {
+        return true;
+    }
+    let _lock = project.lock("rustup");
+    println!("Adding the standard library's source");
+    let result = shell::run(project.command("rustup").args(["component", "add", "rust-src"]));
+    let is_installed = result.is_ok() && has_std_source(project);
+    if !is_installed {
+        println!("Could not install the standard library's source with rustup, so the WASM will be larger");
+    }
+    is_installed
+}
+
+fn has_std_source(project: &Project) -> bool {
+    let sysroot = shell::read_first_line(project.command("rustc").args(["--print", "sysroot"]));
+    sysroot.is_some_and(|dir| Path::new(&dir).join("lib/rustlib/src/rust/library/std").is_dir())
 }
