@@ -1,95 +1,115 @@
-//! What was there before the first event: `--initial`, and when to think of it.
+//! Applies `--initial` to finish a recorded history, and suggests that option where it seems to be missing.
 
 use std::str::FromStr;
 
-use check::history::{Answer, Call, Datum, End, History, Key, Op, Recorder, Report, StartFault, Value, Verdict};
-use check::transactions::{self, InitialFault, Outcome};
+use check::history::{Answer, Call, Datum, End, History, InitialValueError, Key, Op, Recorder, Report, Value, Verdict};
+use check::transactions::{self, Outcome};
 
-use crate::form::{Text, datum};
-use crate::report::{NO_READ, joined_note};
-use crate::{Problem, Reading};
+use crate::Problem;
+use crate::literal::parse_datum;
+use crate::reader::Reading;
+use crate::scanner::Scanner;
+use crate::words::{NO_READ_NOTE, merged_number_note};
 
-/// What a key had at first, or all of them.
+/// One `--initial` argument: the initial value of a key, or of every key.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct First {
     key: Option<Datum>,
-    had: Datum,
+    value: Datum,
 }
 
 impl FromStr for First {
     type Err = String;
 
-    /// `VALUE` or `KEY=VALUE`, each as in a history, or a word without quotes.
+    /// Parses `VALUE` or `KEY=VALUE`. Each side is a literal as in a history, or unquoted text.
     fn from_str(text: &str) -> Result<Self, String> {
-        let mut quoted = false;
-        let equals = text.find(|c| {
-            quoted ^= c == '"';
-            c == '=' && !quoted
+        let mut is_quoted = false;
+        let equals = text.find(|character| {
+            is_quoted ^= character == '"';
+            character == '=' && !is_quoted
         });
-        let (key, had) = match equals {
-            Some(at) => (Some(plain(&text[..at])?), &text[at + 1..]),
+        let (key, value) = match equals {
+            Some(index) => (Some(parse_argument(&text[..index])?), &text[index + 1..]),
             None => (None, text),
         };
-        Ok(Self { key, had: plain(had)? })
+        Ok(Self { key, value: parse_argument(value)? })
     }
 }
 
-/// A value as somebody types it: what is no single form is text.
-fn plain(text: &str) -> Result<Datum, String> {
-    let mut left = Text::new(text.as_bytes());
-    let is_form = left.form().is_ok() && left.blanks().is_ok() && left.peek().is_none();
-    if is_form { datum(text.as_bytes()) } else { Ok(Datum::Text(text.to_owned())) }
+/// Parses a single literal, and treats anything else as text.
+fn parse_argument(text: &str) -> Result<Datum, String> {
+    let mut scanner = Scanner::new(text.as_bytes());
+    let is_form = scanner.next_form().is_ok() && scanner.skip_whitespace().is_ok() && scanner.peek().is_none();
+    if is_form { parse_datum(text.as_bytes()) } else { Ok(Datum::Text(text.to_owned())) }
 }
 
-/// The history of a recorder that has all events, with what was there before them, and notes on how it was read.
+/// Applies the initial values, and returns the history with notes on how it was interpreted.
 ///
 /// # Errors
-/// If that does not go with the events, or no operation succeeded.
-pub fn history(mut recorder: Recorder, first: &[First], reading: Reading) -> Result<(History, Vec<String>), Problem> {
-    // What is said of one key counts more than what is said of all.
-    let (all, each): (Vec<_>, Vec<_>) = first.iter().partition(|first| first.key.is_none());
-    for First { key, had } in all.into_iter().chain(each) {
-        let mut started = recorder.start(key.as_ref(), had);
-        if let (Err(StartFault::NoKey(_)), Some(other)) = (&started, key.as_ref().and_then(in_other_words)) {
-            started = recorder.start(Some(&other), had);
+/// Fails if an initial value doesn't suit the events, or if no operation succeeded.
+pub fn history(
+    mut recorder: Recorder,
+    initial_values: &[First],
+    options: Reading,
+) -> Result<(History, Vec<String>), Problem> {
+    for First { key, value } in defaults_first(initial_values) {
+        let mut result = recorder.set_initial_value(key.as_ref(), value);
+        if let Err(InitialValueError::UnknownKey(_)) = result
+            && let Some(other) = key.as_ref().and_then(alternate_spelling)
+        {
+            result = recorder.set_initial_value(Some(&other), value);
         }
-        started.map_err(|fault| Problem(format!("`--initial`: {fault}")))?;
+        result.map_err(|error| Problem(format!("`--initial`: {error}")))?;
     }
-    let joined = if reading.is_exact { None } else { recorder.join_numbers() };
+    let merged_number = if options.is_exact { None } else { recorder.merge_numeric_strings() };
     let history = recorder.finish();
-    let mut answered = history.ops().iter().filter(|op| op.answer().is_some()).peekable();
-    if answered.peek().is_none() {
-        return Err(nothing_tested("operation"));
+    let mut succeeded = history.ops().iter().filter(|op| op.answer().is_some()).peekable();
+    if succeeded.peek().is_none() {
+        return Err(nothing_tested_error("operation"));
     }
-    let is_blind = answered.all(|op| matches!(op.call, Call::Write(_) | Call::Append(_) | Call::Enqueue(_)));
-    let notes = joined.map(joined_note).into_iter().chain(is_blind.then(|| NO_READ.to_owned())).collect();
+    let has_only_writes = succeeded.all(|op| matches!(op.call, Call::Write(_) | Call::Append(_) | Call::Enqueue(_)));
+    let mut notes = Vec::new();
+    notes.extend(merged_number.map(merged_number_note));
+    if has_only_writes {
+        notes.push(NO_READ_NOTE.to_owned());
+    }
     Ok((history, notes))
 }
 
-/// The same for the registers of transactions.
+/// Applies the initial values to the registers of a transaction history.
 ///
 /// # Errors
-/// If that does not go with the events, or no transaction committed.
-pub fn transactions(mut recorder: transactions::Recorder, first: &[First]) -> Result<transactions::History, Problem> {
-    let (all, each): (Vec<_>, Vec<_>) = first.iter().partition(|first| first.key.is_none());
-    for First { key, had } in all.into_iter().chain(each) {
-        let mut started = recorder.start(key.as_ref(), had);
-        if let (Err(InitialFault::NoKey(_)), Some(other)) = (&started, key.as_ref().and_then(in_other_words)) {
-            started = recorder.start(Some(&other), had);
+/// Fails if an initial value doesn't suit the events, or if no transaction committed.
+pub fn transactions(
+    mut recorder: transactions::Recorder,
+    initial_values: &[First],
+) -> Result<transactions::History, Problem> {
+    for First { key, value } in defaults_first(initial_values) {
+        let mut result = recorder.set_initial_value(key.as_ref(), value);
+        if let Err(transactions::InitialValueError::UnknownKey(_)) = result
+            && let Some(other) = key.as_ref().and_then(alternate_spelling)
+        {
+            result = recorder.set_initial_value(Some(&other), value);
         }
-        started.map_err(|fault| Problem(format!("`--initial`: {fault}")))?;
+        result.map_err(|error| Problem(format!("`--initial`: {error}")))?;
     }
     let history = recorder.finish();
     let has_commit = history.transactions().iter().any(|transaction| transaction.outcome == Outcome::Committed);
-    if has_commit { Ok(history) } else { Err(nothing_tested("transaction")) }
+    if has_commit { Ok(history) } else { Err(nothing_tested_error("transaction")) }
 }
 
-fn nothing_tested(what: &str) -> Problem {
-    Problem(format!("No {what} succeeded, so nothing was tested. Check that the clients could reach the system."))
+/// Orders the arguments so that a value for one key overrides a value for every key.
+fn defaults_first(initial_values: &[First]) -> impl Iterator<Item = &First> {
+    let defaults = initial_values.iter().filter(|initial| initial.key.is_none());
+    defaults.chain(initial_values.iter().filter(|initial| initial.key.is_some()))
 }
 
-/// A number that may stand there as text, or the other way round.
-fn in_other_words(key: &Datum) -> Option<Datum> {
+fn nothing_tested_error(noun: &str) -> Problem {
+    Problem(format!("No {noun} succeeded, so nothing was tested. Check that the clients could reach the system."))
+}
+
+/// Converts between `12` and `"12"`, because a command line doesn't show which of them the history uses.
+fn alternate_spelling(key: &Datum) -> Option<Datum> {
     match key {
         Datum::Int(number) => Some(Datum::Text(number.to_string())),
         Datum::Text(text) => text.parse().ok().map(Datum::Int),
@@ -97,74 +117,87 @@ fn in_other_words(key: &Datum) -> Option<Datum> {
     }
 }
 
-/// What to try if a history fails only because something was there before it: the first reads of a key agree on a value
-/// that nobody had written by then.
+/// Suggests `--initial` if the history fails and a key's first reads agree on a value that had not been written yet.
 pub fn hint(history: &History, report: &Report) -> Option<String> {
-    let failed = report.verdicts.iter().find_map(|(_, verdict)| match verdict {
+    let failing_key = report.verdicts.iter().find_map(|(_, verdict)| match verdict {
         Verdict::Fails(witness) => Some(witness.key),
         _ => None,
     })?;
-    let keys = history.by_key();
-    let found: Vec<(Key, Value)> =
-        keys.iter().zip(0..).filter_map(|(ops, key)| Some((Key(key), found_first(history, Key(key), ops)?))).collect();
-    let is_missing = |&&(key, value): &&(Key, Value)| failed.is_none_or(|of| of == key) && value != history.first(key);
-    let &(key, value) = found.iter().find(is_missing)?;
-    let had = typed(history.value(value));
-    let everywhere = found.iter().all(|&(_, other)| other == value);
-    let option = if everywhere { had } else { format!("{}={had}", typed(history.key(key))) };
+    let keys = history.ops_by_key();
+    let inferred: Vec<(Key, Value)> = keys
+        .iter()
+        .zip(0..)
+        .filter_map(|(ops, key)| Some((Key(key), infer_initial_value(history, Key(key), ops)?)))
+        .collect();
+    let is_missing = |&&(key, value): &&(Key, Value)| {
+        failing_key.is_none_or(|failing| failing == key) && value != history.initial_value(key)
+    };
+    let &(key, value) = inferred.iter().find(is_missing)?;
+    let argument = to_shell_argument(history.value(value));
+    let is_same_for_all_keys = inferred.iter().all(|&(_, other)| other == value);
+    let option =
+        if is_same_for_all_keys { argument } else { format!("{}={argument}", to_shell_argument(history.key(key))) };
     Some(format!(
-        "The first reads found {}, which nobody had written by then. If that was there from the start, say so: `--initial {option}`.",
+        "The first reads returned {}, which had not been written yet. \
+         If that was the initial value, pass `--initial {option}`.",
         history.value(value)
     ))
 }
 
-/// The value on which the first reads of a key agree: those that were over before anything was written. If there are
-/// none, those that found what nobody ever wrote, and began before the first write had returned.
-fn found_first(history: &History, key: Key, ops: &[u32]) -> Option<Value> {
-    let ops = || ops.iter().map(|&op| &history.ops()[op as usize]);
-    let (failed, ops): (Vec<&Op>, Vec<&Op>) = ops().partition(|op| op.end == End::Failed);
-    let mut written = vec![history.first(key)];
-    let (mut since, mut until, mut appends) = (u32::MAX, u32::MAX, false);
+/// Returns the value on which a key's first reads agree.
+///
+/// The first reads are those that completed before any write began. If there are none, they are those that returned a
+/// value that is never written, and began before any write completed.
+fn infer_initial_value(history: &History, key: Key, ops: &[u32]) -> Option<Value> {
+    let (failed, ops): (Vec<&Op>, Vec<&Op>) =
+        ops.iter().map(|&op| &history.ops()[op as usize]).partition(|op| op.end == End::Failed);
+    let mut written = vec![history.initial_value(key)];
+    let mut first_write_invoked = u32::MAX;
+    let mut first_write_deadline = u32::MAX;
+    let mut has_appends = false;
     for op in &ops {
         match op.call {
             Call::Read => continue,
             Call::Write(value) | Call::Cas { to: value, .. } => written.push(value),
-            Call::Append(_) => appends = true,
+            Call::Append(_) => has_appends = true,
             Call::Acquire | Call::Release | Call::Enqueue(_) | Call::Dequeue => return None,
         }
-        since = since.min(op.invoked.place);
+        first_write_invoked = first_write_invoked.min(op.invoked.place);
         if op.answer() != Some(Answer::Swapped(false)) {
-            until = until.min(op.due());
+            first_write_deadline = first_write_deadline.min(op.deadline());
         }
     }
     written.sort_unstable();
-    let found = |op: &&Op| match op.answer() {
-        Some(Answer::Found(value)) if op.invoked.place < until => Some((op.due() < since, value)),
+    let as_read = |op: &&Op| match op.answer() {
+        Some(Answer::Found(value)) if op.invoked.place < first_write_deadline => {
+            Some((op.deadline() < first_write_invoked, value))
+        }
         _ => None,
     };
-    let found: Vec<(bool, Value)> = ops.iter().filter_map(found).collect();
-    // Appends make what nobody wrote, but never the empty text.
-    let unwritten = |value: Value| match history.value(value) {
-        Datum::Text(text) if appends => text.is_empty(),
-        _ => !appends && written.binary_search(&value).is_err(),
+    let reads: Vec<(bool, Value)> = ops.iter().filter_map(as_read).collect();
+    // Appends can produce any string except the empty one.
+    let is_unwritten = |value: Value| match history.value(value) {
+        Datum::Text(text) if has_appends => text.is_empty(),
+        _ => !has_appends && written.binary_search(&value).is_err(),
     };
-    let has_early = found.iter().any(|(early, _)| *early);
-    let first = |&&(early, value): &&(bool, Value)| if has_early { early } else { unwritten(value) };
-    let mut values = found.iter().filter(first).map(|(_, value)| *value);
+    let has_early = reads.iter().any(|(is_early, _)| *is_early);
+    let is_first_read = |&&(is_early, value): &&(bool, Value)| if has_early { is_early } else { is_unwritten(value) };
+    let mut values = reads.iter().filter(is_first_read).map(|(_, value)| *value);
     let value = values.next()?;
-    // Rather than that, a write was told as failed that was none.
-    let tried = failed.iter().any(|op| matches!(op.call, Call::Write(to) | Call::Cas { to, .. } if to == value));
-    (!tried && values.all(|other| other == value)).then_some(value)
+    // If a failed write had this value, it is likelier that the write took effect after all.
+    let has_failed_writer =
+        failed.iter().any(|op| matches!(op.call, Call::Write(to) | Call::Cas { to, .. } if to == value));
+    (!has_failed_writer && values.all(|other| other == value)).then_some(value)
 }
 
-/// A value as it is typed in a shell.
-fn typed(datum: &Datum) -> String {
-    let plainly = match datum {
+/// Formats a value for a command line, with quotes if it needs them.
+fn to_shell_argument(datum: &Datum) -> String {
+    let unquoted = match datum {
         Datum::Nil => "null".to_owned(),
         Datum::Text(text) => text.clone(),
         other => other.to_string(),
     };
     let is_plain =
-        !plainly.is_empty() && plainly.bytes().all(|byte| byte.is_ascii_alphanumeric() || b"-_.:/".contains(&byte));
-    if is_plain && plain(&plainly).as_ref() == Ok(datum) { plainly } else { format!("'{datum}'") }
+        !unquoted.is_empty() && unquoted.bytes().all(|byte| byte.is_ascii_alphanumeric() || b"-_.:/".contains(&byte));
+    if is_plain && parse_argument(&unquoted).as_ref() == Ok(datum) { unquoted } else { format!("'{datum}'") }
 }

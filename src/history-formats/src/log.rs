@@ -1,63 +1,72 @@
-//! Lines of a log that tell of events, between others that do not.
+//! Extracts events from a log that also has unrelated lines.
 
 use std::borrow::Cow;
 
-use crate::event::{Fields, function, names_transaction};
-use crate::form::{Text, name};
+use crate::event::{is_transaction_function, parse_function};
+use crate::fields::Fields;
+use crate::literal::bare_name;
+use crate::scanner::Scanner;
 
-/// How a log tells of events. The first one says it.
+/// The way a log writes its events. The first event sets it for the entire file.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Style {
-    /// As Jepsen does: `… 0 :invoke :write 5`.
+pub(crate) enum LogStyle {
+    /// Jepsen's format: `… 0 :invoke :write 5`.
     Columns,
     /// A map at the end of the line.
     Maps,
 }
 
-/// A line with plain blanks. Pages that show a log put others in their place, and so does who copies from there.
-pub(crate) fn plain(line: &[u8]) -> Cow<'_, [u8]> {
-    const HARD: &str = "\u{a0}";
+/// Replaces no-break spaces, which appear in logs copied from web pages.
+pub(crate) fn normalize_spaces(line: &[u8]) -> Cow<'_, [u8]> {
+    const NO_BREAK_SPACE: &str = "\u{a0}";
     match std::str::from_utf8(line) {
-        Ok(text) if line.contains(&HARD.as_bytes()[0]) => text.replace(HARD, " ").into_bytes().into(),
+        Ok(text) if line.contains(&NO_BREAK_SPACE.as_bytes()[0]) => {
+            text.replace(NO_BREAK_SPACE, " ").into_bytes().into()
+        }
         _ => line.into(),
     }
 }
 
-/// The event that a line tells of, if there is one.
-pub(crate) fn event(line: &[u8], style: Option<Style>) -> Option<(Fields<'_>, Style)> {
-    let columns = || columns(line).map(|fields| (fields, Style::Columns));
-    let map = || map(line).map(|fields| (fields, Style::Maps));
+/// Returns the line's event, if it has one. Without a `style`, both are tried.
+pub(crate) fn parse_line(line: &[u8], style: Option<LogStyle>) -> Option<(Fields<'_>, LogStyle)> {
+    let columns = || parse_columns(line).map(|fields| (fields, LogStyle::Columns));
+    let map = || parse_map(line).map(|fields| (fields, LogStyle::Maps));
     match style {
-        Some(Style::Columns) => columns(),
-        Some(Style::Maps) => map(),
+        Some(LogStyle::Columns) => columns(),
+        Some(LogStyle::Maps) => map(),
         None => columns().or_else(map),
     }
 }
 
-/// Process, type, function and value, after whatever else is in the line.
-fn columns(line: &[u8]) -> Option<Fields<'_>> {
-    let mut text = Text::new(line);
-    let mut before: Option<&[u8]> = None;
+/// Finds a process, a type, a function and a value after an arbitrary prefix.
+fn parse_columns(line: &[u8]) -> Option<Fields<'_>> {
+    let mut scanner = Scanner::new(line);
+    let mut previous_word: Option<&[u8]> = None;
     loop {
-        let blank = text.rest().iter().position(|byte| !byte.is_ascii_whitespace())?;
-        text.skip(blank);
-        let end = text.rest().iter().position(u8::is_ascii_whitespace).unwrap_or(text.rest().len());
-        let word = &text.rest()[..end];
-        text.skip(end);
-        if let Some(process) = before.filter(|_| is_kind(word)).filter(|process| is_process(process)) {
-            let asked = text.form().ok()?;
-            if asked.starts_with(b":") || function(name(asked)).is_ok() || names_transaction(name(asked)) {
+        let word_start = scanner.rest().iter().position(|byte| !byte.is_ascii_whitespace())?;
+        scanner.skip(word_start);
+        let end = scanner.rest().iter().position(u8::is_ascii_whitespace).unwrap_or(scanner.rest().len());
+        let word = &scanner.rest()[..end];
+        scanner.skip(end);
+        if let Some(process) = previous_word.filter(|_| is_event_type(word)).filter(|process| is_process(process)) {
+            let function = scanner.next_form().ok()?;
+            if function.starts_with(b":")
+                || parse_function(bare_name(function)).is_ok()
+                || is_transaction_function(bare_name(function))
+            {
                 let mut fields = Fields::default();
-                (fields.process, fields.kind, fields.function) = (Some(process), Some(word), Some(asked));
-                fields.value = text.form().ok();
+                fields.process = Some(process);
+                fields.kind = Some(word);
+                fields.function = Some(function);
+                fields.value = scanner.next_form().ok();
                 return Some(fields);
             }
         }
-        before = Some(word);
+        previous_word = Some(word);
     }
 }
 
-fn is_kind(word: &[u8]) -> bool {
+fn is_event_type(word: &[u8]) -> bool {
     matches!(word.strip_prefix(b":").unwrap_or(word), b"invoke" | b"ok" | b"fail" | b"info")
 }
 
@@ -65,8 +74,8 @@ fn is_process(word: &[u8]) -> bool {
     word == b":nemesis" || (!word.is_empty() && word.iter().all(u8::is_ascii_digit))
 }
 
-fn map(line: &[u8]) -> Option<Fields<'_>> {
+fn parse_map(line: &[u8]) -> Option<Fields<'_>> {
     let start = line.iter().position(|&byte| byte == b'{')?;
-    let fields = Fields::of(&mut Text::new(&line[start..])).ok()?;
+    let fields = Fields::parse(&mut Scanner::new(&line[start..])).ok()?;
     (fields.process.is_some() && fields.kind.is_some()).then_some(fields)
 }

@@ -1,16 +1,17 @@
-//! Several registers in one history, as `jepsen.independent` has them: each value is `[key value]`.
+//! Detects histories from `jepsen.independent`, which puts several registers in one history by writing each value as
+//! `[key value]`.
 //!
-//! A register may hold pairs as well. Which it is, only the operations together can say; until they have, the history
-//! is recorded both ways.
+//! A single register can also hold pairs, and one event rarely shows which is meant. So the history is recorded both
+//! ways until the events rule one out.
 
 use std::mem;
 use std::str::FromStr;
 
-use check::history::{Call, Datum, Event, Fault, Function, Kind, Recorder};
+use check::history::{Call, Datum, Event, Function, Kind, RecordError, Recorder};
 
 use crate::Problem;
 
-/// What a value `[a b]` is taken for.
+/// The interpretation of a value `[a b]`, as set by `--pairs`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Pairs {
     /// A key and its value.
@@ -31,67 +32,72 @@ impl FromStr for Pairs {
     }
 }
 
-/// Records events, with or without their pairs split.
+/// Records events under each interpretation of pairs that is still possible.
 #[derive(Debug)]
-pub(crate) struct Taker {
-    /// Empty once pairs are surely to be split.
+pub(crate) struct PairRecorder {
+    /// `None` once pairs are known to be keys with values.
     whole: Option<Recorder>,
-    /// Empty once they are surely not.
+    /// `None` once pairs are known to be plain values.
     split: Option<Recorder>,
-    /// Whether that was said, so that nothing is assumed.
-    told: bool,
-    /// Whether all that was written so far was a pair.
-    only_pairs: Option<bool>,
+    /// Whether the user chose the mode, so that the report needs no note.
+    is_explicit: bool,
+    /// `None` until the first write.
+    writes_only_pairs: Option<bool>,
 }
 
-impl Taker {
-    pub(crate) fn new(pairs: Option<Pairs>) -> Self {
-        let unless = |other| (pairs != Some(other)).then(Recorder::new);
-        Self { whole: unless(Pairs::Split), split: unless(Pairs::Whole), told: pairs.is_some(), only_pairs: None }
+impl PairRecorder {
+    pub(crate) fn new(mode: Option<Pairs>) -> Self {
+        let recorder_unless = |other| (mode != Some(other)).then(Recorder::new);
+        Self {
+            whole: recorder_unless(Pairs::Split),
+            split: recorder_unless(Pairs::Whole),
+            is_explicit: mode.is_some(),
+            writes_only_pairs: None,
+        }
     }
 
-    pub(crate) fn take(&mut self, line: u32, event: Event) -> Result<(), Problem> {
-        let wrong = |fault: Fault| Problem(fault.to_string());
-        if event.kind == Kind::Invoke && writes(event.function) {
+    pub(crate) fn record(&mut self, line: u32, event: Event) -> Result<(), Problem> {
+        let to_read_error = |error: RecordError| Problem(error.to_string());
+        if event.kind == Kind::Invoke && is_update(event.function) {
             let is_pair = match &event.value {
                 Datum::List(pair) if event.function == Function::Cas => matches!(pair[..], [_, Datum::List(_)]),
                 Datum::List(pair) => pair.len() == 2,
                 _ => false,
             };
-            self.only_pairs = Some(is_pair && self.only_pairs != Some(false));
+            self.writes_only_pairs = Some(is_pair && self.writes_only_pairs != Some(false));
         }
         match (&mut self.whole, &mut self.split) {
             (Some(whole), Some(split)) => {
-                let sure = says_key(&event);
-                let Ok(parted) = part(event.clone()) else {
+                let is_conclusive = is_keyed_read(&event);
+                let Some(split_event) = split_pair(event.clone()) else {
                     self.split = None;
-                    return whole.take(line, event).map_err(wrong);
+                    return whole.take(line, event).map_err(to_read_error);
                 };
-                match (whole.take(line, event), split.take(line, parted)) {
-                    (Err(fault), Err(_)) => return Err(wrong(fault)),
+                match (whole.take(line, event), split.take(line, split_event)) {
+                    (Err(error), Err(_)) => return Err(to_read_error(error)),
                     (Ok(()), Err(_)) => self.split = None,
                     (Err(_), Ok(())) => self.whole = None,
-                    (Ok(()), Ok(())) if sure => self.whole = None,
+                    (Ok(()), Ok(())) if is_conclusive => self.whole = None,
                     (Ok(()), Ok(())) => {}
                 }
                 Ok(())
             }
-            (None, Some(split)) => match part(event) {
-                Ok(parted) => split.take(line, parted).map_err(wrong),
-                Err(_) => Err(Problem(format!(
-                    "line {line}: the value is no [key value], as those before it are; \
-                     if those are values of one register, say so with `--pairs whole`"
+            (None, Some(split)) => match split_pair(event) {
+                Some(split_event) => split.take(line, split_event).map_err(to_read_error),
+                None => Err(Problem(format!(
+                    "line {line}: the value is not a [key value] pair, unlike the earlier ones; \
+                     if those are values of one register, pass `--pairs whole`"
                 ))),
             },
-            (Some(whole), None) => whole.take(line, event).map_err(wrong),
-            (None, None) => unreachable!("one of the two is always there"),
+            (Some(whole), None) => whole.take(line, event).map_err(to_read_error),
+            (None, None) => unreachable!("at least one interpretation remains"),
         }
     }
 
-    /// What a process has asked and has not been answered.
-    pub(crate) fn asked(&self, process: &str) -> Option<Function> {
+    /// Returns the function of the operation that `process` is waiting for.
+    pub(crate) fn open_function(&self, process: &str) -> Option<Function> {
         let recorder = self.whole.as_ref().or(self.split.as_ref())?;
-        recorder.asked(process).map(|call| match call {
+        recorder.open_call(process).map(|call| match call {
             Call::Read => Function::Read,
             Call::Write(_) => Function::Write,
             Call::Cas { .. } => Function::Cas,
@@ -103,53 +109,54 @@ impl Taker {
         })
     }
 
-    /// The recorder, and what was assumed, if anything was.
+    /// Returns the chosen recorder, with a note for the report if the mode was inferred.
     pub(crate) fn finish(self) -> (Recorder, Option<&'static str>) {
-        let said = |note| if self.told { None } else { Some(note) };
+        let if_inferred = |note| if self.is_explicit { None } else { Some(note) };
         match (self.split, self.whole) {
-            (Some(split), None) => (split, said(SPLIT)),
-            // Nothing but pairs were written, and nothing said that they are not keys with their values.
-            (Some(split), Some(_)) if self.only_pairs == Some(true) => (split, said(SPLIT)),
-            (_, Some(whole)) if self.only_pairs == Some(true) => (whole, said(WHOLE)),
+            (Some(split), None) => (split, if_inferred(SPLIT_NOTE)),
+            // Both interpretations work, but every write was a pair, so keys are the likelier one.
+            (Some(split), Some(_)) if self.writes_only_pairs == Some(true) => (split, if_inferred(SPLIT_NOTE)),
+            (_, Some(whole)) if self.writes_only_pairs == Some(true) => (whole, if_inferred(WHOLE_NOTE)),
             (_, Some(whole)) => (whole, None),
             (None, None) => (Recorder::new(), None),
         }
     }
 }
 
-const SPLIT: &str = "Each value [a b] was taken for the value b of the key a; `--pairs whole` takes it for one value.";
-const WHOLE: &str = "Each value [a b] was taken for one value, as whoever reads names no key: if a is one, invoke the read \
-                     with [a null].";
+const SPLIT_NOTE: &str = "Each value [a b] was treated as value b of key a; `--pairs whole` treats it as one value.";
+const WHOLE_NOTE: &str = "Each value [a b] was treated as one value, because the reads name no key. \
+                          If a is a key, invoke each read with [a null].";
 
-fn writes(function: Function) -> bool {
+fn is_update(function: Function) -> bool {
     matches!(function, Function::Write | Function::Cas | Function::Append | Function::Enqueue)
 }
 
-/// The event with its key by itself, if its value is a pair or it needs none; as it was, if not.
-fn part(mut event: Event) -> Result<Event, Event> {
+/// Moves the first half of the event's pair into its key. Returns `None` if the event can't be interpreted that way.
+fn split_pair(mut event: Event) -> Option<Event> {
     if event.key != Datum::Nil {
-        return Err(event);
+        return None;
     }
-    let is_end = event.kind != Kind::Invoke;
+    let is_completion = event.kind != Kind::Invoke;
     match &mut event.value {
         Datum::List(pair) => {
-            let [key, value] = &mut pair[..] else { return Err(event) };
-            // What a compare-and-set is asked is a pair itself.
-            let is_asked = is_end || event.function != Function::Cas || matches!(value, Datum::List(_));
-            if matches!(key, Datum::Nil | Datum::List(_)) || !is_asked {
-                return Err(event);
+            let [key, value] = &mut pair[..] else { return None };
+            // A keyed compare-and-set is invoked with `[key [expected new]]`.
+            let has_valid_arguments =
+                is_completion || event.function != Function::Cas || matches!(value, Datum::List(_));
+            if matches!(key, Datum::Nil | Datum::List(_)) || !has_valid_arguments {
+                return None;
             }
             event.key = mem::replace(key, Datum::Nil);
             event.value = mem::replace(value, Datum::Nil);
-            Ok(event)
+            Some(event)
         }
-        Datum::Nil | Datum::Bool(_) if is_end => Ok(event),
-        _ => Err(event),
+        Datum::Nil | Datum::Bool(_) if is_completion => Some(event),
+        _ => None,
     }
 }
 
-/// Whether an event that has a pair can only mean a key: somebody asks for a value and names what he asks it of.
-fn says_key(event: &Event) -> bool {
-    let has_none = matches!(&event.value, Datum::List(pair) if pair.len() == 2 && pair[1] == Datum::Nil);
-    event.kind == Kind::Invoke && !writes(event.function) && has_none
+/// Whether the event invokes a function without arguments with `[key nil]`, which can only name a key.
+fn is_keyed_read(event: &Event) -> bool {
+    let has_nil_value = matches!(&event.value, Datum::List(pair) if pair.len() == 2 && pair[1] == Datum::Nil);
+    event.kind == Kind::Invoke && !is_update(event.function) && has_nil_value
 }

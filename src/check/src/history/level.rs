@@ -1,63 +1,63 @@
-//! The consistency models, from the strongest to the weakest, with what each promises and who defined it.
+//! The consistency models, from strongest to weakest, each with its definition and source.
 //!
-//! Linearizability and sequential consistency are judged for every call. Causal memory, PRAM and the session
-//! guarantees are judged on reads, writes and compare-and-sets alone: what an append read can't be told from its
-//! answer. A history with an append is [`super::Verdict::NotJudged`] there.
+//! Linearizability is checked for every data type, and sequential consistency for registers and key–value stores. The
+//! weaker models support only reads, writes and compare-and-sets, because the response to an append doesn't reveal the
+//! value it extended. Anything else is [`super::Verdict::Unsupported`].
 //!
-//! The four weaker than PRAM, and PRAM and causal memory themselves, ask which write each read saw. If all values of a
-//! key are distinct, that is known and the verdict takes polynomial time. If they are not, every write of the value
-//! that a read found is tried, in every combination if need be, up to the limits.
+//! Those weaker models depend on the reads-from relation: which write each read saw. If a key's values are unique, the
+//! relation is known and the check takes polynomial time. Otherwise every combination of matching writes is tried,
+//! within the limits.
 //!
-//! Three of the session guarantees speak of the order in which a process sees writes. It sees them only by reading, so
-//! monotonic writes and writes follow reads are judged on views that keep the order of the process's reads. A history
-//! without monotonic reads therefore has neither of them.
+//! Three session guarantees constrain the order in which a process sees writes. A process sees writes only by reading,
+//! so monotonic writes and writes-follow-reads are checked on views that preserve the order of its reads. A history
+//! without monotonic reads therefore satisfies neither.
 //!
-//! What a process did after an operation of unknown outcome is not in any history: it goes on as a new process, and a
-//! new session. What an unknown compare-and-set compared is not asked for by the models below sequential consistency.
+//! After an operation of unknown outcome, a client continues as a new process, and so as a new session. The models
+//! below sequential consistency treat a pending compare-and-set as a plain write.
 
 use core::fmt;
 use core::str::FromStr;
 
 use serde::{Deserialize, Serialize};
 
-/// A consistency model. Labs have a binary form that numbers these in order: what is new stands last.
+/// A consistency model. The binary encoding of labs numbers the variants by position, so add new ones last.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum Level {
-    /// One order of all operations fits the answers and real time: what returned before another was asked stands
-    /// before it. Herlihy & Wing 1990; <https://jepsen.io/consistency/models/linearizable>.
+    /// Some total order of the operations explains the responses and respects real time: an operation that returned
+    /// before another was invoked comes first. Herlihy & Wing 1990;
+    /// <https://jepsen.io/consistency/models/linearizable>.
     Linearizable,
-    /// One order of all operations fits the answers, and each process's operations stand in the order in which it did
-    /// them. Lamport, *How to make a multiprocessor computer that correctly executes multiprocess programs* (1979);
+    /// Some total order of the operations explains the responses and respects each process's program order. Lamport,
+    /// *How to make a multiprocessor computer that correctly executes multiprocess programs* (1979);
     /// <https://jepsen.io/consistency/models/sequential>.
     Sequential,
-    /// For each process, one order of all writes and its own reads fits its answers and the causal order: what a
-    /// process did before, what a read saw, and what follows from these. Ahamad, Neiger, Burns, Kohli & Hutto, *Causal
-    /// memory: definitions, implementation, and programming* (1995). Judged as in Bouajjani, Enea, Guerraoui & Hamza,
-    /// *On verifying causal consistency* (2017), section 4 (there: CM).
+    /// For each process, some order of its reads and all writes explains its responses and respects causality: the
+    /// transitive closure of program order and reads-from. Ahamad, Neiger, Burns, Kohli & Hutto, *Causal memory:
+    /// definitions, implementation, and programming* (1995). Checked as CM in Bouajjani, Enea, Guerraoui & Hamza, *On
+    /// verifying causal consistency* (2017), section 4.
     Causal,
-    /// For each process, one order of all writes and its own reads fits its answers, and each process's operations
-    /// stand in the order in which it did them. Lipton & Sandberg, *PRAM: a scalable shared memory* (1988);
+    /// For each process, some order of its reads and all writes explains its responses and respects every process's
+    /// program order. Lipton & Sandberg, *PRAM: a scalable shared memory* (1988);
     /// <https://jepsen.io/consistency/models/pram>.
     Pram,
-    /// A read sees the last write to its key that its own process did before, or a write of another process. Terry,
+    /// A read sees either its process's latest write to the key, or a write by another process. Terry,
     /// Demers, Petersen, Spreitzer, Theimer & Welch, *Session guarantees for weakly consistent replicated data*
     /// (1994), section 3.1; <https://jepsen.io/consistency/models/read-your-writes>.
     ReadYourWrites,
-    /// For each process, one order of all writes fits its reads in the order in which it did them: it never goes back
-    /// to before what it has seen. Terry et al. 1994, section 3.2;
-    /// <https://jepsen.io/consistency/models/monotonic-reads>.
+    /// For each process, some order of all writes explains its reads in program order, so it never goes back to an
+    /// older value. Terry et al. 1994, section 3.2; <https://jepsen.io/consistency/models/monotonic-reads>.
     MonotonicReads,
-    /// The same, and in that order each process's writes stand as it did them. Terry et al. 1994, section 3.4;
+    /// Monotonic reads, where the order also keeps each process's writes in sequence. Terry et al. 1994, section 3.4;
     /// <https://jepsen.io/consistency/models/monotonic-writes>.
     MonotonicWrites,
-    /// The same as monotonic reads, and in that order what a process wrote after a read stands after what that read
-    /// saw. Terry et al. 1994, section 3.3; <https://jepsen.io/consistency/models/writes-follow-reads>.
+    /// Monotonic reads, where the order also puts each write after the writes that its process had read. Terry et al.
+    /// 1994, section 3.3; <https://jepsen.io/consistency/models/writes-follow-reads>.
     WritesFollowReads,
 }
 
 impl Level {
-    /// All of them, the strongest first.
+    /// Ordered from strongest to weakest.
     pub const ALL: [Self; 8] = [
         Self::Linearizable,
         Self::Sequential,
@@ -69,7 +69,7 @@ impl Level {
         Self::WritesFollowReads,
     ];
 
-    /// Its name on the command line.
+    /// The name on the command line and in JSON.
     pub const fn word(self) -> &'static str {
         match self {
             Self::Linearizable => "linearizable",
@@ -83,7 +83,7 @@ impl Level {
         }
     }
 
-    /// What a history is that satisfies it, in a sentence's middle.
+    /// The words that complete "the history is …".
     pub const fn phrase(self) -> &'static str {
         match self {
             Self::Linearizable => "linearizable",
@@ -125,8 +125,8 @@ impl FromStr for Level {
 
     fn from_str(text: &str) -> Result<Self, String> {
         Self::ALL.into_iter().find(|level| level.word() == text).ok_or_else(|| {
-            let words: Vec<_> = Self::ALL.map(Self::word).into();
-            format!("`{text}` is no consistency model; there are {}", words.join(", "))
+            let names: Vec<_> = Self::ALL.map(Self::word).into();
+            format!("`{text}` is not a consistency model; expected one of {}", names.join(", "))
         })
     }
 }

@@ -1,29 +1,30 @@
-//! The judge of client histories: what clients asked, what they were told, and what that says about the system.
+//! Checks histories of client operations against consistency models. The entry point is [`check_history`].
 //!
-//! A history is all that the judge sees. It knows no protocol, no server and no clock; the order of the events is the
-//! only time there is.
+//! The checker sees only invocations and completions. It knows no protocol, server or clock, so the order of the events
+//! is its only notion of time. The README in this folder defines the terms and outlines the steps.
 
+mod error;
 mod explain;
-mod failures;
-pub mod fault;
-pub mod ground;
-pub mod level;
+mod hash;
+mod initial;
+mod level;
 pub mod linear;
 pub mod model;
-pub mod op;
+mod op;
 mod parallel;
-pub mod record;
-pub mod verdict;
+mod record;
+mod verdict;
+mod violations;
 mod weak;
 
+pub use error::{RecordError, RecordErrorKind};
 pub use explain::Witness;
-pub use explain::cause::{Cause, Diagnosis, diagnose};
-pub use failures::failures;
-pub use fault::{Fault, FaultKind};
-pub use ground::{Before, Ground};
+pub use explain::diagnosis::{Cause, Diagnosis, diagnose};
+pub use initial::{InitialOp, KeyContext};
 pub use level::Level;
-pub use linear::{Bound, Limits};
-pub use model::Kind as ModelKind;
-pub use op::{Answer, Call, Datum, End, Item, Key, Moment, Op, Value};
-pub use record::{Event, Function, History, Kind, Recorder, StartFault};
-pub use verdict::{Misfit, Options, Report, Verdict, judge};
+pub use linear::{ExceededLimit, Limits};
+pub use model::ModelKind;
+pub use op::{Answer, Call, Datum, End, Key, Moment, Op, SearchItem, Value};
+pub use record::{Event, Function, History, InitialValueError, Kind, Recorder};
+pub use verdict::{ModelMismatchError, Options, Report, Verdict, judge};
+pub use violations::failures;

@@ -1,135 +1,114 @@
-//! What a client asked, what it was told, and when.
-//!
-//! Knows neither how a history is stored nor what makes one correct.
+//! Client operations: their calls, responses and positions in the history.
 
 use core::fmt::{self, Write as _};
 
-/// A value, as its place in the history's table of values. Equal values have equal places.
+/// An index into the history's value table. Equal values have equal indices.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Value(pub u32);
 
 impl Value {
-    /// Nothing: what a register holds before the first write, and what an empty queue answers.
+    /// The value of an unwritten register, and the result of dequeuing from an empty queue.
     pub const NIL: Self = Self(0);
 }
 
-/// A key, a lock or a queue, as its place in the history's table of keys.
+/// An index into the history's key table. A key identifies a register, a lock or a queue.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Key(pub u32);
 
-/// What was asked.
+/// An operation's function with its arguments.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Call {
-    /// Read the register, or get the key.
     Read,
-    /// Write the register, or put the key.
     Write(Value),
-    /// Compare and set: if the register holds `from`, it holds `to` afterwards.
+    /// Compare-and-set: stores `to` if the register holds `from`.
     Cas {
-        /// What it must hold.
         from: Value,
-        /// What it holds then.
         to: Value,
     },
-    /// Put text at the end of what the key has.
+    /// Appends text to the key's value.
     Append(Value),
-    /// Take the lock.
     Acquire,
-    /// Give the lock back.
     Release,
-    /// Put a value at the end of the queue.
     Enqueue(Value),
-    /// Take the first value off the queue.
     Dequeue,
 }
 
-/// What a client was told.
+/// The result of a successful operation.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Answer {
-    /// It is done.
+    /// An acknowledgement without a value.
     Done,
-    /// The value that was read, or taken off the queue; [`Value::NIL`] if there is none.
+    /// The value that was read or dequeued, or [`Value::NIL`] if there was none.
     Found(Value),
-    /// Whether the compared value was there, so that the new one was set.
+    /// Whether a compare-and-set found the expected value.
     Swapped(bool),
 }
 
-/// How an operation ended.
+/// An operation's outcome, as far as its client knows.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum End {
-    /// With an answer.
     Ok(Answer),
-    /// It never happened, and never will.
+    /// The operation did not take effect, and never will.
     Failed,
-    /// Nobody knows: it may take effect at any time after it was invoked, or never.
+    /// The operation is pending: it may take effect at any time after its invocation, or never.
     Unknown,
 }
 
-/// A moment of a history.
+/// The position and timestamp of an event.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Moment {
-    /// Its place among the history's events. This, not the time, is the order that verdicts rest on.
+    /// The index among the history's events. Verdicts depend on this alone.
     pub place: u32,
-    /// Its time as it was told, in whatever unit the history uses: for pictures only. It may be before that of an
-    /// earlier event; where none was told, it is that of the event before.
+    /// The recorded timestamp in the history's unit, only for display. It may go backward. An event without one
+    /// inherits that of the previous event.
     pub time: u64,
 }
 
-/// One operation of a client.
+/// An invocation paired with its completion.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Op {
-    /// Whose, as a place in the history's table of processes.
+    /// An index into the history's processes.
     pub process: u32,
-    /// On what.
     pub key: Key,
-    /// What was asked.
     pub call: Call,
-    /// How it ended.
     pub end: End,
-    /// When it was asked.
     pub invoked: Moment,
-    /// When it ended; `None` if that was never seen.
+    /// `None` if the history has no completion event for this operation.
     pub ended: Option<Moment>,
-    /// The line of the history that asked it, from 1.
+    /// The one-based line of the invocation.
     pub line: u32,
 }
 
 impl Op {
-    /// The place of the event by which it had taken effect if it ever did; [`u32::MAX`] if that is open for ever.
-    pub fn due(&self) -> u32 {
+    /// The position by which the operation must have taken effect, or [`u32::MAX`] if it got no response.
+    pub fn deadline(&self) -> u32 {
         match (self.end, self.ended) {
             (End::Ok(_), Some(ended)) => ended.place,
             _ => u32::MAX,
         }
     }
 
-    /// What the client was told; `None` if it is not known.
     pub fn answer(&self) -> Option<Answer> {
         match self.end {
-            End::Ok(answer) => Some(answer),
+            End::Ok(response) => Some(response),
             End::Failed | End::Unknown => None,
         }
     }
 }
 
-/// Something that a history names: a key or a value.
+/// A key or a value as it appears in the input.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Datum {
-    /// Nothing.
     Nil,
-    /// A truth value.
     Bool(bool),
-    /// A whole number.
     Int(i64),
-    /// Text.
     Text(String),
-    /// Several.
     List(Vec<Self>),
 }
 
 impl Datum {
-    /// The number of which this is the text, digit for digit.
-    pub(crate) fn number_in_text(&self) -> Option<i64> {
+    /// Returns the integer if this is its exact decimal string: `"12"`, but not `"012"` or `"+12"`.
+    pub(crate) fn parse_numeric_string(&self) -> Option<i64> {
         let Self::Text(text) = self else { return None };
         text.parse().ok().filter(|number: &i64| number.to_string() == *text)
     }
@@ -139,9 +118,9 @@ impl fmt::Display for Datum {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             Self::Nil => f.write_str("nothing"),
-            Self::Bool(truth) => truth.fmt(f),
+            Self::Bool(boolean) => boolean.fmt(f),
             Self::Int(number) => number.fmt(f),
-            Self::Text(text) => quoted(text, f),
+            Self::Text(text) => write_quoted(text, f),
             Self::List(list) => {
                 f.write_str("[")?;
                 for (item, index) in list.iter().zip(0_u32..) {
@@ -153,42 +132,70 @@ impl fmt::Display for Datum {
     }
 }
 
-/// An operation as the judge sees it: one that happened, or may have.
+/// The checker's working copy of a completed or pending operation.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Item {
-    /// Its place in the history.
-    pub op: u32,
-    /// Whose.
+pub struct SearchItem {
+    /// An index into the history's operations, or [`Self::SYNTHETIC`].
+    pub op_index: u32,
     pub process: u32,
-    /// What was asked.
     pub call: Call,
-    /// What was answered; `None` if nobody knows, so that it may have had any effect or none.
-    pub answer: Option<Answer>,
-    /// The place of the event that asked.
+    /// `None` if the operation is pending, in which case it may or may not have taken effect.
+    pub response: Option<Answer>,
+    /// The position of the invocation.
     pub invoked: u32,
-    /// The place of the event by which it had taken effect; [`u32::MAX`] if it may still.
-    pub due: u32,
+    /// The position of the response, or [`u32::MAX`] if the operation is pending.
+    pub deadline: u32,
 }
 
-impl Item {
-    /// An operation of a history; `None` if it failed, so that it never happened.
-    pub fn of(index: u32, op: &Op) -> Option<Self> {
+impl SearchItem {
+    /// The `op_index` of an item that is not in the history, such as the write of an initial value.
+    pub const SYNTHETIC: u32 = u32::MAX;
+
+    /// Returns `None` for a failed operation, because it never took effect.
+    pub fn from_op(op_index: u32, op: &Op) -> Option<Self> {
         if op.end == End::Failed {
             return None;
         }
-        let (answer, due) = (op.answer(), op.due());
-        Some(Self { op: index, process: op.process, call: op.call, answer, invoked: op.invoked.place, due })
+        Some(Self {
+            op_index,
+            process: op.process,
+            call: op.call,
+            response: op.answer(),
+            invoked: op.invoked.place,
+            deadline: op.deadline(),
+        })
     }
 
-    /// Whether it surely happened.
-    pub fn is_known(&self) -> bool {
-        self.answer.is_some()
+    /// Returns the same operation as if it had never got a response.
+    pub(crate) fn to_pending(self) -> Self {
+        Self { response: None, deadline: u32::MAX, ..self }
     }
 
-    /// Whether it may change the state.
-    pub fn changes(&self) -> bool {
+    /// The value that a read or a dequeue returned.
+    pub(crate) fn returned_value(&self) -> Option<Value> {
+        if let Some(Answer::Found(value)) = self.response { Some(value) } else { None }
+    }
+
+    /// The value that a read or a dequeue returned, or that a compare-and-set expected.
+    pub(crate) fn observed_value(&self) -> Option<Value> {
+        match (self.call, self.response) {
+            (_, Some(Answer::Found(value))) => Some(value),
+            (Call::Cas { from, .. }, _) => Some(from),
+            _ => None,
+        }
+    }
+
+    pub(crate) fn is_append(&self) -> bool {
+        matches!(self.call, Call::Append(_))
+    }
+
+    pub fn has_response(&self) -> bool {
+        self.response.is_some()
+    }
+
+    pub fn may_mutate(&self) -> bool {
         !matches!(
-            (self.call, self.answer),
+            (self.call, self.response),
             (Call::Read, _)
                 | (Call::Cas { .. }, Some(Answer::Swapped(false)))
                 | (Call::Dequeue, Some(Answer::Found(Value::NIL)))
@@ -196,14 +203,14 @@ impl Item {
     }
 }
 
-/// A text in quotes. Not as `Debug` has it: the page's code is built without that.
-fn quoted(text: &str, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+/// Quotes and escapes `text` by hand, because the page's WASM is built without `Debug` formatting.
+fn write_quoted(text: &str, f: &mut fmt::Formatter<'_>) -> fmt::Result {
     f.write_char('"')?;
-    for c in text.chars() {
-        match c {
-            '"' | '\\' => write!(f, "\\{c}")?,
-            _ if c.is_ascii_control() => write!(f, "{}", c.escape_default())?,
-            _ => f.write_char(c)?,
+    for character in text.chars() {
+        match character {
+            '"' | '\\' => write!(f, "\\{character}")?,
+            _ if character.is_ascii_control() => write!(f, "{}", character.escape_default())?,
+            _ => f.write_char(character)?,
         }
     }
     f.write_char('"')

@@ -1,60 +1,64 @@
-//! Keys beside keys: the same verdict whatever the number of threads. In WASM there is one.
+//! Checks keys in parallel. The result doesn't depend on the number of threads.
 
 use super::linear::Outcome;
 
-/// The outcome of each key up to the first that breaks, in the order of the keys. Later ones may be missing.
+/// Returns each key with its outcome, in key order, up to and including the first that is not linearizable.
 #[cfg(not(target_arch = "wasm32"))]
-pub(crate) fn until_one_breaks(
-    keys: usize,
-    threads: u32,
-    decide: impl Fn(usize) -> Outcome + Sync,
+pub(crate) fn check_until_violation(
+    key_count: usize,
+    thread_count: u32,
+    check_key: impl Fn(usize) -> Outcome + Sync,
 ) -> Vec<(usize, Outcome)> {
     use std::sync::atomic::{AtomicUsize, Ordering};
 
-    if threads <= 1 || keys <= 1 {
-        return one_by_one(keys, decide);
+    if thread_count <= 1 || key_count <= 1 {
+        return check_sequentially(key_count, check_key);
     }
-    let next = AtomicUsize::new(0);
-    let first_break = AtomicUsize::new(usize::MAX);
+    let next_key = AtomicUsize::new(0);
+    let first_violation = AtomicUsize::new(usize::MAX);
     let work = || {
-        let mut found = Vec::new();
+        let mut outcomes = Vec::new();
         loop {
-            let key = next.fetch_add(1, Ordering::Relaxed);
-            // A key behind one that breaks does not matter any more. One before it always does.
-            if key >= keys || key > first_break.load(Ordering::Relaxed) {
-                return found;
+            let key = next_key.fetch_add(1, Ordering::Relaxed);
+            // Keys after a violation no longer matter, but earlier keys still do.
+            if key >= key_count || key > first_violation.load(Ordering::Relaxed) {
+                return outcomes;
             }
-            let outcome = decide(key);
-            if outcome == Outcome::Breaks {
-                first_break.fetch_min(key, Ordering::Relaxed);
+            let outcome = check_key(key);
+            if outcome == Outcome::NotLinearizable {
+                first_violation.fetch_min(key, Ordering::Relaxed);
             }
-            found.push((key, outcome));
+            outcomes.push((key, outcome));
         }
     };
-    let mut all: Vec<(usize, Outcome)> = std::thread::scope(|scope| {
-        let started: Vec<_> = (0..threads.min(64)).map(|_| scope.spawn(work)).collect();
-        started.into_iter().flat_map(|thread| thread.join().expect("a judge does not panic")).collect()
+    let mut outcomes: Vec<(usize, Outcome)> = std::thread::scope(|scope| {
+        let workers: Vec<_> = (0..thread_count.min(64)).map(|_| scope.spawn(work)).collect();
+        workers.into_iter().flat_map(|thread| thread.join().expect("the checker does not panic")).collect()
     });
-    all.sort_unstable_by_key(|&(key, _)| key);
-    if let Some(last) = all.iter().position(|(_, outcome)| *outcome == Outcome::Breaks) {
-        all.truncate(last + 1);
+    outcomes.sort_unstable_by_key(|&(key, _)| key);
+    if let Some(last) = outcomes.iter().position(|(_, outcome)| *outcome == Outcome::NotLinearizable) {
+        outcomes.truncate(last + 1);
     }
-    all
+    outcomes
 }
 
-/// As above, without threads.
+/// The fallback for WASM, which has no threads.
 #[cfg(target_arch = "wasm32")]
-pub(crate) fn until_one_breaks(keys: usize, _: u32, decide: impl Fn(usize) -> Outcome) -> Vec<(usize, Outcome)> {
-    one_by_one(keys, decide)
+pub(crate) fn check_until_violation(
+    key_count: usize,
+    _: u32,
+    check_key: impl Fn(usize) -> Outcome,
+) -> Vec<(usize, Outcome)> {
+    check_sequentially(key_count, check_key)
 }
 
-fn one_by_one(keys: usize, decide: impl Fn(usize) -> Outcome) -> Vec<(usize, Outcome)> {
-    let mut all = Vec::with_capacity(keys);
-    for key in 0..keys {
-        all.push((key, decide(key)));
-        if all[key].1 == Outcome::Breaks {
+fn check_sequentially(key_count: usize, check_key: impl Fn(usize) -> Outcome) -> Vec<(usize, Outcome)> {
+    let mut outcomes = Vec::with_capacity(key_count);
+    for key in 0..key_count {
+        outcomes.push((key, check_key(key)));
+        if outcomes[key].1 == Outcome::NotLinearizable {
             break;
         }
     }
-    all
+    outcomes
 }

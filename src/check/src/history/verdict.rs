@@ -1,176 +1,180 @@
-//! What a history comes to: the verdicts on every model that was asked for, each failure with its witness.
+//! The checker's entry point, and the verdicts that it returns.
 
 use core::fmt;
 
 use super::explain::{self, Witness};
 use super::level::Level;
-use super::linear::{self, Bound, Limits};
-use super::model::{Kind, items};
+use super::linear::{self, ExceededLimit, Limits};
+use super::model::{ModelKind, search_items};
 use super::op::Key;
 use super::record::History;
 use super::weak;
 
-/// Whether a history satisfies a model.
+/// The result of checking a history against one consistency model.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Verdict {
-    /// It does.
     Holds,
-    /// It does not, and this shows it.
     Fails(Box<Witness>),
-    /// A limit was met before that was known.
-    Unknown(Bound),
-    /// The model is not defined for what this line asks, or for locks and queues.
+    /// The search exceeded a limit before it could decide.
+    Unknown(ExceededLimit),
+    /// The consistency model is not defined for the operation on this one-based line.
     NotJudged {
-        /// From 1.
         line: u32,
     },
 }
 
-/// All that was found out about a history.
+/// The verdicts on one history.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Report {
-    /// What it was judged by.
-    pub kind: Kind,
-    /// Each model that was judged, the strongest first.
+    /// The data type, as given or inferred.
+    pub kind: ModelKind,
+    /// One entry per requested level, strongest first.
     pub verdicts: Vec<(Level, Verdict)>,
 }
 
 impl Report {
-    /// The verdict on a model, if it was judged.
+    /// Returns `None` if the level was not requested.
     pub fn verdict(&self, level: Level) -> Option<&Verdict> {
-        self.verdicts.iter().find(|(judged, _)| *judged == level).map(|(_, verdict)| verdict)
+        self.verdicts.iter().find(|(checked, _)| *checked == level).map(|(_, verdict)| verdict)
     }
 
-    /// The strongest models that are satisfied: none of them follows from another that is.
+    /// Returns the satisfied levels that no other satisfied level implies.
     pub fn strongest(&self) -> Vec<Level> {
-        let held = || self.verdicts.iter().filter(|(_, verdict)| *verdict == Verdict::Holds).map(|(level, _)| *level);
-        held().filter(|&level| held().all(|other| other == level || !other.implies(level))).collect()
+        let satisfied =
+            || self.verdicts.iter().filter(|(_, verdict)| *verdict == Verdict::Holds).map(|(level, _)| *level);
+        satisfied().filter(|&level| satisfied().all(|other| other == level || !other.implies(level))).collect()
     }
 }
 
-/// The operations of a history do not go with the model.
+/// An operation that the history's data type doesn't support, such as a dequeue from a register.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Misfit {
-    /// The line of the first that does not, from 1.
+pub struct ModelMismatchError {
+    /// The one-based line of the first such operation.
     pub line: u32,
-    /// The model, if one was asked for.
-    pub kind: Option<Kind>,
+    /// The requested model, or `None` if inference failed.
+    pub kind: Option<ModelKind>,
 }
 
-impl fmt::Display for Misfit {
+impl fmt::Display for ModelMismatchError {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self.kind {
             Some(kind) => {
-                write!(f, "line {}: a {kind} is never asked this; leave `--model` out, or take another", self.line)
+                write!(
+                    f,
+                    "line {}: the {kind} model has no such operation; omit `--model`, or choose another",
+                    self.line
+                )
             }
             None => write!(
                 f,
-                "line {}: no model is asked this and what stands before it; keep locks, queues and keys in histories of their own",
+                "line {}: no model supports both this operation and the earlier ones; \
+                 keep locks, queues and registers in separate histories",
                 self.line
             ),
         }
     }
 }
 
-impl std::error::Error for Misfit {}
+impl std::error::Error for ModelMismatchError {}
 
-/// How a history is judged.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Options {
-    /// By which model; found out if not given.
-    pub kind: Option<Kind>,
-    /// The most that each search may take: one for each key, and one for each weaker model.
+    /// The data type. If `None`, it is inferred from the operations.
+    pub kind: Option<ModelKind>,
+    /// These apply to each search separately: one per key, and one per weaker level.
     pub limits: Limits,
-    /// How many threads judge keys; 0 is one. The verdicts do not depend on it.
+    /// The number of threads that check keys, where 0 means 1. Verdicts don't depend on it.
     pub threads: u32,
 }
 
-/// Judges a history by these models; those that follow from what is found are told too.
+/// Checks a history against each of `levels`.
 ///
 /// # Errors
-/// If the history asks what the model is never asked.
-pub fn judge(history: &History, levels: &[Level], options: Options) -> Result<Report, Misfit> {
+/// Fails if the history has an operation that its data type doesn't support.
+pub fn judge(history: &History, levels: &[Level], options: Options) -> Result<Report, ModelMismatchError> {
     let kind = match options.kind {
-        Some(kind) => match kind.misfit(history) {
-            Some(line) => return Err(Misfit { line, kind: Some(kind) }),
+        Some(kind) => match kind.first_unsupported_line(history) {
+            Some(line) => return Err(ModelMismatchError { line, kind: Some(kind) }),
             None => kind,
         },
-        None => Kind::of(history).map_err(|line| Misfit { line, kind: None })?,
+        None => ModelKind::infer(history).map_err(|line| ModelMismatchError { line, kind: None })?,
     };
-    let mut judge = Judge { history, kind, options, known: Vec::new() };
+    let mut checker = Checker { history, kind, options, cache: Vec::new() };
     let mut levels = levels.to_vec();
     levels.sort_unstable();
     levels.dedup();
-    let verdicts = levels.into_iter().map(|level| (level, judge.verdict(level))).collect();
+    let verdicts = levels.into_iter().map(|level| (level, checker.verdict(level))).collect();
     Ok(Report { kind, verdicts })
 }
 
-struct Judge<'h> {
+struct Checker<'h> {
     history: &'h History,
-    kind: Kind,
+    kind: ModelKind,
     options: Options,
-    /// What has been found out, so that nothing is asked twice.
-    known: Vec<(Level, Verdict)>,
+    /// The verdicts so far, so that no level is checked twice.
+    cache: Vec<(Level, Verdict)>,
 }
 
-impl Judge<'_> {
+impl Checker<'_> {
     fn verdict(&mut self, level: Level) -> Verdict {
-        if let Some((_, verdict)) = self.known.iter().find(|(known, _)| *known == level) {
+        if let Some((_, verdict)) = self.cache.iter().find(|(cached, _)| *cached == level) {
             return verdict.clone();
         }
-        let implied = |(known, verdict): &(Level, Verdict)| *verdict == Verdict::Holds && known.implies(level);
-        let verdict = if self.known.iter().any(implied) { Verdict::Holds } else { self.find(level) };
-        self.known.push((level, verdict.clone()));
+        let implies_level = |(cached, verdict): &(Level, Verdict)| *verdict == Verdict::Holds && cached.implies(level);
+        let verdict = if self.cache.iter().any(implies_level) { Verdict::Holds } else { self.compute_verdict(level) };
+        self.cache.push((level, verdict.clone()));
         verdict
     }
 
-    fn find(&mut self, level: Level) -> Verdict {
+    fn compute_verdict(&mut self, level: Level) -> Verdict {
         if level == Level::Linearizable {
-            return linearizable(self.history, self.kind, self.options);
+            return check_linearizability(self.history, self.kind, self.options);
         }
-        if !matches!(self.kind, Kind::Register | Kind::Kv) {
+        if !matches!(self.kind, ModelKind::Register | ModelKind::Kv) {
             return Verdict::NotJudged { line: self.history.ops().first().map_or(1, |op| op.line) };
         }
         if level != Level::Sequential {
-            return self.tell(level, weak::judge(self.history, level, self.options.limits));
+            return self.to_verdict(level, weak::check(self.history, level, self.options.limits));
         }
-        // What is quick to find out, and settles most histories.
+        // Linearizability and causal consistency are cheaper to check, and settle most histories.
         if self.verdict(Level::Linearizable) == Verdict::Holds {
             return Verdict::Holds;
         }
-        let causal = weak::judge(self.history, Level::Causal, self.options.limits);
-        let found = weak::sequential(self.history, &causal, self.options.limits);
-        self.tell(level, found)
+        let causal = weak::check(self.history, Level::Causal, self.options.limits);
+        let outcome = weak::check_sequential(self.history, &causal, self.options.limits);
+        self.to_verdict(level, outcome)
     }
 
-    fn tell(&self, level: Level, outcome: weak::Outcome) -> Verdict {
+    fn to_verdict(&self, level: Level, outcome: weak::Outcome) -> Verdict {
         match outcome {
             weak::Outcome::Holds => Verdict::Holds,
-            weak::Outcome::Fails(why) => Verdict::Fails(Box::new(explain::weakly(self.history, level, &why))),
-            weak::Outcome::Unknown(bound) => Verdict::Unknown(bound),
-            weak::Outcome::NotJudged(line) => Verdict::NotJudged { line },
+            weak::Outcome::Fails(violation) => {
+                Verdict::Fails(Box::new(explain::weak_witness(self.history, level, &violation)))
+            }
+            weak::Outcome::Unknown(limit) => Verdict::Unknown(limit),
+            weak::Outcome::Unsupported(line) => Verdict::NotJudged { line },
         }
     }
 }
 
-/// Judges each key by itself. Of several that fail, the first one is told.
-fn linearizable(history: &History, kind: Kind, options: Options) -> Verdict {
-    let keys = history.by_key();
-    let decide = |key: usize| {
-        let ground = history.ground(Key(u32::try_from(key).unwrap_or(u32::MAX)));
-        linear::decide(ground, kind, &items(history, &keys[key]), options.limits)
+/// Checks each key separately, and explains the first one that fails.
+fn check_linearizability(history: &History, kind: ModelKind, options: Options) -> Verdict {
+    let ops_by_key = history.ops_by_key();
+    let check_key = |key: usize| {
+        let context = history.key_context(Key(u32::try_from(key).unwrap_or(u32::MAX)));
+        linear::check(context, kind, &search_items(history, &ops_by_key[key]), options.limits)
     };
-    let mut unknown = None;
-    for (key, outcome) in super::parallel::until_one_breaks(keys.len(), options.threads, decide) {
+    let mut exceeded = None;
+    for (key, outcome) in super::parallel::check_until_violation(ops_by_key.len(), options.threads, check_key) {
         match outcome {
-            linear::Outcome::Fits => {}
-            linear::Outcome::Breaks => {
-                let items = items(history, &keys[key]);
-                let witness = explain::linearly(history, kind, &items, options.limits);
+            linear::Outcome::Linearizable => {}
+            linear::Outcome::NotLinearizable => {
+                let items = search_items(history, &ops_by_key[key]);
+                let witness = explain::linearizability_witness(history, kind, &items, options.limits);
                 return Verdict::Fails(Box::new(witness));
             }
-            linear::Outcome::Unknown(bound) => unknown = unknown.or(Some(bound)),
+            linear::Outcome::Unknown(limit) => exceeded = exceeded.or(Some(limit)),
         }
     }
-    unknown.map_or(Verdict::Holds, Verdict::Unknown)
+    exceeded.map_or(Verdict::Holds, Verdict::Unknown)
 }

@@ -1,20 +1,19 @@
 //! The anomalies, and the evidence that shows each of them.
 
-use super::history::At;
+use super::history::OpId;
 use super::level::Level;
 
 /// One kind of anomaly in a history, with an example.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Anomaly {
-    /// Which kind.
     pub kind: AnomalyKind,
-    /// How many were found. There may be more, because not every cycle is looked for.
+    /// A lower bound, because the checker doesn't enumerate every cycle.
     pub count: usize,
     /// The first one found, or the shortest if it is a cycle.
     pub evidence: Evidence,
 }
 
-/// The kinds of anomaly, the gravest first.
+/// Ordered from most to least severe.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum AnomalyKind {
     /// A read found a value that nobody wrote.
@@ -76,8 +75,8 @@ impl AnomalyKind {
         }
     }
 
-    /// Its common name, and its code in the literature if it has one.
-    pub fn names(self) -> (&'static str, Option<&'static str>) {
+    /// Returns the common name, and the code used in the literature if there is one.
+    pub fn name_and_code(self) -> (&'static str, Option<&'static str>) {
         match self {
             Self::UnwrittenValue => ("value that nobody wrote", None),
             Self::DuplicateElement => ("duplicate element", None),
@@ -101,11 +100,11 @@ impl AnomalyKind {
     }
 }
 
-/// What shows an anomaly.
+/// The operations that demonstrate an anomaly.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Evidence {
     /// A read that is wrong in any order of the transactions.
-    Read(At, Flaw),
+    Read(OpId, ReadAnomaly),
     /// Each dependency leads to the transaction of the next, and the last leads back to the first.
     Cycle(Vec<Dependency>),
     /// Both orders of two writes, each with the cycle that it closes.
@@ -113,87 +112,84 @@ pub enum Evidence {
 }
 
 impl Evidence {
-    /// The transactions that it mentions, in the order of the history.
+    /// Returns the transactions involved, in history order.
     pub fn transactions(&self) -> Vec<usize> {
-        let of_cycle = |cycle: &[Dependency]| cycle.iter().map(|step| step.from).collect::<Vec<_>>();
+        let cycle_ops = |cycle: &[Dependency]| cycle.iter().map(|step| step.from).collect::<Vec<_>>();
         let ops = match self {
-            Self::Read(read, flaw) => [*read].into_iter().chain(flaw.other()).collect(),
-            Self::Cycle(cycle) => of_cycle(cycle),
+            Self::Read(read, anomaly) => [*read].into_iter().chain(anomaly.related_op()).collect(),
+            Self::Cycle(cycle) => cycle_ops(cycle),
             Self::Cases(cases) => {
-                cases.iter().flat_map(|case| [vec![case.first], of_cycle(&case.cycle)]).flatten().collect()
+                cases.iter().flat_map(|case| [vec![case.first], cycle_ops(&case.cycle)]).flatten().collect()
             }
         };
-        let mut transactions: Vec<usize> = ops.iter().map(|at| at.transaction).collect();
+        let mut transactions: Vec<usize> = ops.iter().map(|op_id| op_id.transaction).collect();
         transactions.sort_unstable();
         transactions.dedup();
         transactions
     }
 }
 
-/// What is wrong with a read.
+/// The reason that a read is invalid in any order of the transactions.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Flaw {
-    /// Nobody wrote what it found at this position.
+pub enum ReadAnomaly {
+    /// No transaction wrote the element at this position.
     Unwritten(usize),
-    /// It found nothing in a register that started with a value.
-    Vanished,
-    /// It found the element of this append twice.
-    Twice(At),
-    /// It found the second of these appends of one transaction without the first before it.
-    Reordered(At, At),
-    /// It differs from this other read at this position.
-    Diverges(At, usize),
-    /// It does not end with its own transaction's writes, of which this is the latest that is out of place.
-    MissesOwn(At),
-    /// It found this write, which its own transaction made only later.
-    Future(At),
-    /// It found this write of a failed transaction.
-    Aborted(At),
-    /// It found the first of these writes of one transaction, and not the second.
-    Intermediate(At, At),
-    /// It found another version than this earlier read of the same transaction.
-    Changed(At),
+    /// The read returned nil from a register that started with a value.
+    MissesInitialValue,
+    /// The list contains this append's element twice.
+    DuplicateElement(OpId),
+    /// The list contains the second of these appends by one transaction, without the first before it.
+    Reordered(OpId, OpId),
+    /// The list differs from this other read at this position.
+    Diverges(OpId, usize),
+    /// The result doesn't end with the transaction's own writes. This is the latest one that is missing or misplaced.
+    MissesOwnWrite(OpId),
+    /// The read saw this write, which its transaction made only later.
+    FutureWrite(OpId),
+    /// The read saw this write by a failed transaction.
+    Aborted(OpId),
+    /// The read saw the first of these writes by one transaction, but not the second.
+    Intermediate(OpId, OpId),
+    /// The read saw a different version from this earlier read in the same transaction.
+    NonRepeatable(OpId),
 }
 
-impl Flaw {
-    /// The anomaly that it amounts to.
+impl ReadAnomaly {
     pub fn kind(self) -> AnomalyKind {
         match self {
-            Self::Unwritten(_) | Self::Vanished => AnomalyKind::UnwrittenValue,
-            Self::Twice(_) => AnomalyKind::DuplicateElement,
+            Self::Unwritten(_) | Self::MissesInitialValue => AnomalyKind::UnwrittenValue,
+            Self::DuplicateElement(_) => AnomalyKind::DuplicateElement,
             Self::Reordered(..) | Self::Diverges(..) => AnomalyKind::IncompatibleOrder,
-            Self::MissesOwn(_) | Self::Future(_) => AnomalyKind::Internal,
+            Self::MissesOwnWrite(_) | Self::FutureWrite(_) => AnomalyKind::Internal,
             Self::Aborted(_) => AnomalyKind::AbortedRead,
             Self::Intermediate(..) => AnomalyKind::IntermediateRead,
-            Self::Changed(_) => AnomalyKind::NonRepeatableRead,
+            Self::NonRepeatable(_) => AnomalyKind::NonRepeatableRead,
         }
     }
 
-    fn other(self) -> Option<At> {
+    fn related_op(self) -> Option<OpId> {
         match self {
-            Self::Unwritten(_) | Self::Vanished => None,
-            Self::Twice(other)
+            Self::Unwritten(_) | Self::MissesInitialValue => None,
+            Self::DuplicateElement(other)
             | Self::Reordered(other, _)
             | Self::Diverges(other, _)
-            | Self::MissesOwn(other)
-            | Self::Future(other)
+            | Self::MissesOwnWrite(other)
+            | Self::FutureWrite(other)
             | Self::Aborted(other)
             | Self::Intermediate(other, _)
-            | Self::Changed(other) => Some(other),
+            | Self::NonRepeatable(other) => Some(other),
         }
     }
 }
 
-/// Two operations on one key, which put their transactions in order. For real time, only the transactions count.
+/// Two operations on one key that order their transactions. A real-time dependency uses only the transactions.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Dependency {
     /// The operation that must come first.
-    pub from: At,
+    pub from: OpId,
     /// The operation that must come second.
-    pub to: At,
-    /// Which of them read and which write.
+    pub to: OpId,
     pub conflict: Conflict,
-    /// How the order of the writes is known.
     pub basis: Basis,
 }
 
@@ -211,8 +207,7 @@ pub enum Conflict {
 }
 
 impl Conflict {
-    /// Its usual abbreviation.
-    pub fn word(self) -> &'static str {
+    pub fn abbreviation(self) -> &'static str {
         match self {
             Self::WriteWrite => "ww",
             Self::WriteRead => "wr",
@@ -222,29 +217,28 @@ impl Conflict {
     }
 }
 
-/// How the order behind a dependency is known.
+/// The evidence for the direction of a dependency.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Basis {
-    /// From the two transactions themselves.
+    /// The two transactions themselves show it.
     Direct,
     /// This read found both appends, in that order.
-    BothSeen(At),
+    BothSeen(OpId),
     /// This read found the first append, and not the second.
-    FirstSeen(At),
-    /// It is what a [`Case`] assumes.
+    FirstSeen(OpId),
+    /// A [`Case`] assumes it.
     Assumed,
     /// The search found that the opposite order leads to a cycle too.
     Forced,
 }
 
-/// One order of two writes, and what follows from it.
+/// One possible order of two writes, and the anomaly that it would cause.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Case {
     /// The write that is assumed to come first.
-    pub first: At,
+    pub first: OpId,
     /// The write that is assumed to come second.
-    pub second: At,
-    /// What the cycle would be.
+    pub second: OpId,
     pub kind: AnomalyKind,
     /// The cycle that this order closes.
     pub cycle: Vec<Dependency>,

@@ -5,67 +5,69 @@ use std::collections::{BTreeMap, VecDeque};
 use super::anomaly::{AnomalyKind, Basis, Conflict, Dependency};
 use super::dependencies::Dependencies;
 use super::findings::Findings;
-use super::graph::{Graph, View};
-use super::history::{At, History};
+use super::graph::{Graph, Projection};
+use super::history::{History, OpId};
 
-/// How many edges of each view are followed in search of further examples. Every component yields one cycle
+/// The number of edges to follow in each projection while looking for more examples. Every component yields one cycle
 /// regardless, so no verdict depends on this.
 const EXAMPLE_STEPS_MAX: usize = 2_000_000;
 
 pub(super) fn find(history: &History, dependencies: &Dependencies, findings: &mut Findings) {
-    // A cycle without a view's own kind of dependency has been found in an earlier view.
-    for (view, conflict) in [
-        (View::Writes, Conflict::WriteWrite),
-        (View::Flow, Conflict::WriteRead),
-        (View::Snapshots, Conflict::ReadWrite),
-        (View::Serial, Conflict::ReadWrite),
+    // Each projection only needs the cycles through its new kind of edge, because the earlier ones found the rest.
+    for (projection, conflict) in [
+        (Projection::Writes, Conflict::WriteWrite),
+        (Projection::InformationFlow, Conflict::WriteRead),
+        (Projection::Snapshots, Conflict::ReadWrite),
+        (Projection::Serial, Conflict::ReadWrite),
     ] {
-        find_through(history, dependencies, view, |closing| closing.conflict == conflict, findings);
+        find_through(history, dependencies, projection, |closing| closing.conflict == conflict, findings);
     }
 }
 
-/// Finds the cycles that real time has added to dependencies without any.
+/// Finds the cycles that real-time edges have introduced into an acyclic graph.
 pub(super) fn find_with_real_time(history: &History, dependencies: &Dependencies, findings: &mut Findings) {
-    // Real time alone has no cycle, and the other dependencies are what shows the anomaly.
-    find_through(history, dependencies, View::Serial, |closing| closing.conflict != Conflict::RealTime, findings);
+    // Real time alone has no cycle, so start from the other dependencies, which show the anomaly.
+    find_through(history, dependencies, Projection::Serial, |closing| closing.conflict != Conflict::RealTime, findings);
 }
 
+/// Reports the shortest cycle through each dependency for which `may_close` holds.
 fn find_through(
     history: &History,
     dependencies: &Dependencies,
-    view: View,
+    projection: Projection,
     may_close: impl Fn(&Dependency) -> bool,
     findings: &mut Findings,
 ) {
-    let graph = Graph::new(dependencies, view);
-    let nodes = graph.edges.len();
-    let mut paths = Paths { graph: &graph, component: graph.components(), came_by: vec![None; nodes], steps: 0 };
-    let mut has_example = vec![false; nodes];
+    let graph = Graph::new(dependencies, projection);
+    let node_count = graph.edges.len();
+    let mut path_finder =
+        PathFinder { graph: &graph, component: graph.components(), parent: vec![None; node_count], steps: 0 };
+    let mut has_example = vec![false; node_count];
     for closing in dependencies.known.iter().filter(|known| may_close(known)) {
-        let (from, to) = graph.ends(closing);
-        let component = paths.component[from];
-        if component != paths.component[to] || (has_example[component] && paths.steps > EXAMPLE_STEPS_MAX) {
+        let (from, to) = graph.endpoints(closing);
+        let component = path_finder.component[from];
+        if component != path_finder.component[to] || (has_example[component] && path_finder.steps > EXAMPLE_STEPS_MAX) {
             continue;
         }
         has_example[component] = true;
-        let path = paths.shortest(to, from).into_iter().map(|index| dependencies.known[index]);
-        let cycle = tidy(history, dependencies, &path.chain([*closing]).collect::<Vec<_>>());
+        let path = path_finder.shortest(to, from).into_iter().map(|index| dependencies.known[index]);
+        let cycle = simplify(history, dependencies, &path.chain([*closing]).collect::<Vec<_>>());
         let kind = classify(history, &cycle);
-        // The two reads have been reported already, and say it more plainly than the cycle.
+        // This was already reported as a pair of reads, which is clearer than the cycle.
         if kind != AnomalyKind::NonRepeatableRead {
-            findings.cycle(kind, cycle);
+            findings.add_cycle(kind, cycle);
         }
     }
 }
 
-/// Turns a closed walk into a cycle that has no junction, visits no transaction twice, and starts at its earliest.
-pub(super) fn tidy(history: &History, dependencies: &Dependencies, walk: &[Dependency]) -> Vec<Dependency> {
+/// Turns a closed walk into a simple cycle without junctions, which starts at its earliest transaction.
+pub(super) fn simplify(history: &History, dependencies: &Dependencies, walk: &[Dependency]) -> Vec<Dependency> {
     let mut cycle = Vec::new();
-    let mut left_at = BTreeMap::new();
+    let mut departure_index = BTreeMap::new();
     for (index, &step) in walk.iter().enumerate().filter(|(_, step)| !dependencies.is_junction(step.from)) {
         // A shortest walk returns to a transaction only from its commit to its start, so the inner loop is a cycle of
-        // the same view.
-        if let Some(first) = left_at.insert(step.from.transaction, cycle.len()) {
+        // the same projection.
+        if let Some(first) = departure_index.insert(step.from.transaction, cycle.len()) {
             cycle.drain(..first);
             break;
         }
@@ -74,25 +76,25 @@ pub(super) fn tidy(history: &History, dependencies: &Dependencies, walk: &[Depen
         cycle.push(dependencies.strongest(Dependency { to, ..step }));
     }
     if cycle.iter().any(|step| step.conflict == Conflict::RealTime) {
-        shorten(history, dependencies, &mut cycle);
+        shortcut_real_time(history, dependencies, &mut cycle);
     }
     let earliest = (0..cycle.len()).min_by_key(|&index| cycle[index].from).unwrap_or(0);
     cycle.rotate_left(earliest);
     cycle
 }
 
-/// Replaces as many steps as possible by a single one of real time. The search takes detours, because it counts each
-/// moment on the way as a step.
-fn shorten(history: &History, dependencies: &Dependencies, cycle: &mut Vec<Dependency>) {
+/// Replaces as many steps as possible with one real-time edge. The shortest path can miss that edge, because every
+/// junction on the real-time chain counts as a step.
+fn shortcut_real_time(history: &History, dependencies: &Dependencies, cycle: &mut Vec<Dependency>) {
     let transaction = |index: usize| &history.transactions[cycle[index].from.transaction];
-    let acknowledged = |index: &usize| transaction(*index).acknowledged.unwrap_or(usize::MAX);
-    let first = (0..cycle.len()).min_by_key(acknowledged).unwrap_or(0);
+    let acknowledged_at = |index: &usize| transaction(*index).acknowledged_at.unwrap_or(usize::MAX);
+    let first = (0..cycle.len()).min_by_key(acknowledged_at).unwrap_or(0);
     let mut others = (1..cycle.len()).rev().map(|offset| (offset, (first + offset) % cycle.len()));
-    let Some((skipped, last)) = others.find(|&(_, index)| acknowledged(&first) <= transaction(index).began_after)
+    let Some((skipped, last)) = others.find(|&(_, index)| acknowledged_at(&first) <= transaction(index).began_after)
     else {
         return;
     };
-    let [from, to] = [first, last].map(|index| At { op: 0, ..cycle[index].from });
+    let [from, to] = [first, last].map(|index| OpId { op: 0, ..cycle[index].from });
     let direct = dependencies.strongest(Dependency { from, to, conflict: Conflict::RealTime, basis: Basis::Direct });
     cycle.rotate_left(first);
     cycle.splice(..skipped, [direct]);
@@ -100,62 +102,64 @@ fn shorten(history: &History, dependencies: &Dependencies, cycle: &mut Vec<Depen
 
 pub(super) fn classify(history: &History, cycle: &[Dependency]) -> AnomalyKind {
     let count = |conflict| cycle.iter().filter(|step| step.conflict == conflict).count();
-    let (reads, misses) = (count(Conflict::WriteRead), count(Conflict::ReadWrite));
+    let wr_count = count(Conflict::WriteRead);
+    let rw_count = count(Conflict::ReadWrite);
     if count(Conflict::RealTime) > 0 {
-        return if (misses, cycle.len()) == (1, 2) { AnomalyKind::StaleRead } else { AnomalyKind::RealTimeCycle };
+        return if (rw_count, cycle.len()) == (1, 2) { AnomalyKind::StaleRead } else { AnomalyKind::RealTimeCycle };
     }
-    let is_miss = |index: usize| cycle[index % cycle.len()].conflict == Conflict::ReadWrite;
-    let has_adjacent_misses = (0..cycle.len()).any(|index| is_miss(index) && is_miss(index + 1));
-    let is_one_key = cycle.iter().all(|step| history.op(step.from).key == history.op(cycle[0].from).key);
-    match (misses, reads, cycle.len()) {
+    let is_rw = |index: usize| cycle[index % cycle.len()].conflict == Conflict::ReadWrite;
+    let has_adjacent_rw = (0..cycle.len()).any(|index| is_rw(index) && is_rw(index + 1));
+    let is_single_key = cycle.iter().all(|step| history.op(step.from).key == history.op(cycle[0].from).key);
+    match (rw_count, wr_count, cycle.len()) {
         (0, 0, _) => AnomalyKind::DirtyWrite,
         (0, _, _) => AnomalyKind::CircularFlow,
-        (1, 0, _) | (2, 0, 2) if is_one_key => AnomalyKind::LostUpdate,
-        (1, 1, 2) if is_one_key && reads_twice(cycle) => AnomalyKind::NonRepeatableRead,
+        (1, 0, _) | (2, 0, 2) if is_single_key => AnomalyKind::LostUpdate,
+        (1, 1, 2) if is_single_key && reads_twice(cycle) => AnomalyKind::NonRepeatableRead,
         (1, _, _) => AnomalyKind::ReadSkew,
         (2, _, 2) => AnomalyKind::WriteSkew,
-        _ if has_adjacent_misses => AnomalyKind::AntiDependencyCycle,
-        (2, 2, 4) if !is_one_key => AnomalyKind::LongFork,
+        _ if has_adjacent_rw => AnomalyKind::AntiDependencyCycle,
+        (2, 2, 4) if !is_single_key => AnomalyKind::LongFork,
         _ => AnomalyKind::Nonadjacent,
     }
 }
 
-/// Whether the reader in a cycle of two takes part with two different reads.
+/// Whether a cycle of two transactions involves two different reads by the reader.
 fn reads_twice(cycle: &[Dependency]) -> bool {
     let step = |conflict| cycle.iter().find(|step| step.conflict == conflict);
     step(Conflict::ReadWrite).map(|step| step.from) != step(Conflict::WriteRead).map(|step| step.to)
 }
 
 /// Breadth-first search within a component.
-struct Paths<'g> {
+struct PathFinder<'g> {
     graph: &'g Graph<'g>,
     component: Vec<usize>,
-    /// By node: the node and the dependency by which it was reached. Empty between searches.
-    came_by: Vec<Option<(usize, Option<usize>)>>,
+    /// For each node, the node and dependency from which it was reached. All `None` between searches.
+    parent: Vec<Option<(usize, Option<usize>)>>,
     steps: usize,
 }
 
-impl Paths<'_> {
+impl PathFinder<'_> {
     /// The dependencies along a shortest path between two nodes of one component.
     fn shortest(&mut self, from: usize, to: usize) -> Vec<usize> {
-        let (mut queue, mut reached) = (VecDeque::from([from]), Vec::new());
-        while self.came_by[to].is_none() {
+        let mut queue = VecDeque::from([from]);
+        let mut reached = Vec::new();
+        while self.parent[to].is_none() {
             let node = queue.pop_front().expect("the nodes of a component reach each other");
             self.steps += self.graph.edges[node].len();
             for edge in &self.graph.edges[node] {
-                if self.component[edge.to] == self.component[from] && self.came_by[edge.to].is_none() && edge.to != from
+                if self.component[edge.to] == self.component[from] && self.parent[edge.to].is_none() && edge.to != from
                 {
-                    self.came_by[edge.to] = Some((node, edge.dependency));
+                    self.parent[edge.to] = Some((node, edge.dependency));
                     queue.push_back(edge.to);
                     reached.push(edge.to);
                 }
             }
         }
-        let back = std::iter::successors(self.came_by[to], |&(node, _)| self.came_by[node]);
-        let mut path: Vec<usize> = back.filter_map(|(_, dependency)| dependency).collect();
+        let backward = std::iter::successors(self.parent[to], |&(node, _)| self.parent[node]);
+        let mut path: Vec<usize> = backward.filter_map(|(_, dependency)| dependency).collect();
         path.reverse();
         for node in reached {
-            self.came_by[node] = None;
+            self.parent[node] = None;
         }
         path
     }

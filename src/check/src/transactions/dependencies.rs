@@ -4,110 +4,120 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use super::anomaly::{AnomalyKind, Basis, Conflict, Dependency};
 use super::findings::Findings;
-use super::history::{At, History, KeyKind};
-use super::reads::{KeyReads, Observation, Reads};
+use super::history::{History, KeyKind, OpId};
+use super::reads::{KeyReads, Observation, TracedReads};
 
 pub(super) struct Dependencies {
     /// Sorted by their two transactions, and then by conflict.
     pub(super) known: Vec<Dependency>,
-    pub(super) transactions: usize,
-    /// A junction is numbered like a transaction, after the real ones. It joins many readers to many writers with
-    /// one anti-dependency each, where one for every pair would be quadratic. Moments of real time are junctions too.
-    pub(super) junctions: usize,
-    /// The runs of the keys that have more than one.
-    pub(super) runs: Vec<Run>,
+    pub(super) transaction_count: usize,
+    /// A junction is an auxiliary node, numbered after the transactions. It connects many readers to many writers with
+    /// one edge each, where an edge for every pair would be quadratic. Points in real time are junctions too.
+    pub(super) junction_count: usize,
+    /// The write chains of every key that has more than one.
+    pub(super) chains: Vec<WriteChain>,
 }
 
-/// Writes to one key, each by a transaction that read the one before. Snapshot isolation lets no other write between
-/// them, so only the order of whole runs is open.
-pub(super) struct Run {
+/// A sequence of writes to one key, each by a transaction that read the previous one. Snapshot isolation allows no
+/// other write in between, so the search only has to order entire chains.
+pub(super) struct WriteChain {
     pub(super) key: usize,
-    pub(super) first: At,
-    pub(super) last: At,
+    pub(super) first: OpId,
+    pub(super) last: OpId,
     /// The reads of the last write.
-    pub(super) reads: Vec<At>,
+    pub(super) reads: Vec<OpId>,
 }
 
 impl Dependencies {
-    pub(super) fn infer(history: &History, reads: &Reads, findings: &mut Findings) -> Self {
+    pub(super) fn infer(history: &History, reads: &TracedReads, findings: &mut Findings) -> Self {
         let mut final_writes = vec![Vec::new(); history.keys.len()];
         for write in history.values.iter().filter_map(|value| value.write) {
-            if write.next.is_none() && reads.committed[write.at.transaction] {
-                final_writes[history.op(write.at).key].push(write.at);
+            if write.next.is_none() && reads.is_committed[write.op_id.transaction] {
+                final_writes[history.op(write.op_id).key].push(write.op_id);
             }
         }
-        let mut all =
-            Self { known: Vec::new(), transactions: history.transactions.len(), junctions: 0, runs: Vec::new() };
+        let mut dependencies = Self {
+            known: Vec::new(),
+            transaction_count: history.transactions.len(),
+            junction_count: 0,
+            chains: Vec::new(),
+        };
         for (key, (reads, writes)) in reads.keys.iter().zip(final_writes).enumerate() {
-            all.add_key(history, key, reads, writes, findings);
+            dependencies.add_key(history, key, reads, writes, findings);
         }
-        all.sort();
-        all
+        dependencies.sort();
+        dependencies
     }
 
     pub(super) fn sort(&mut self) {
         self.known.sort_by_key(|known| (known.from.transaction, known.to.transaction, known.conflict));
     }
 
-    pub(super) fn is_junction(&self, at: At) -> bool {
-        at.transaction >= self.transactions
+    pub(super) fn is_junction(&self, op_id: OpId) -> bool {
+        op_id.transaction >= self.transaction_count
     }
 
-    /// The first kind of dependency that there is between the same two transactions.
+    /// Returns the strongest known dependency between the same two transactions: ww, then wr, rw and real time.
     pub(super) fn strongest(&self, given: Dependency) -> Dependency {
-        let ends = |dependency: &Dependency| (dependency.from.transaction, dependency.to.transaction);
-        let first = self.known.get(self.known.partition_point(|known| ends(known) < ends(&given)));
-        first.filter(|known| ends(known) == ends(&given) && known.conflict < given.conflict).copied().unwrap_or(given)
+        let endpoints = |dependency: &Dependency| (dependency.from.transaction, dependency.to.transaction);
+        let first = self.known.get(self.known.partition_point(|known| endpoints(known) < endpoints(&given)));
+        first
+            .filter(|known| endpoints(known) == endpoints(&given) && known.conflict < given.conflict)
+            .copied()
+            .unwrap_or(given)
     }
 
-    fn add_key(&mut self, history: &History, key: usize, reads: &KeyReads, writes: Vec<At>, findings: &mut Findings) {
-        let is_list = history.keys[key].is(KeyKind::List);
-        let writer = |value: usize| history.write(value).expect("an observed value has a writer").at;
-        let mut versions: BTreeMap<Option<At>, Vec<Observation>> = BTreeMap::new();
+    fn add_key(&mut self, history: &History, key: usize, reads: &KeyReads, writes: Vec<OpId>, findings: &mut Findings) {
+        let is_list = history.keys[key].has_kind(KeyKind::List);
+        let writer = |value: usize| history.write_of(value).expect("an observed value has a writer").op_id;
+        let mut versions: BTreeMap<Option<OpId>, Vec<Observation>> = BTreeMap::new();
         for observation in &reads.observations {
             versions.entry(observation.version.map(writer)).or_default().push(*observation);
         }
         for (version, observations) in &versions {
-            for (write, observation) in observations.iter().filter_map(|seen| Some(((*version)?, seen))) {
+            let Some(write) = *version else { continue };
+            for observation in observations {
                 self.add(write, observation.read, Conflict::WriteRead, Basis::Direct);
             }
         }
-        if reads.corrupt {
+        if reads.is_corrupt {
             return;
         }
-        let ordered: Vec<At> =
-            reads.longest.iter().flat_map(|&read| history.found(read)).map(|&value| writer(value)).collect();
-        let open = match reads.longest {
+        let ordered: Vec<OpId> =
+            reads.longest.iter().flat_map(|&read| history.values_read(read)).map(|&value| writer(value)).collect();
+        let unordered = match reads.longest {
             Some(longest) => self.add_appends(longest, &ordered, writes),
             None => writes,
         };
         for (&version, observations) in &versions {
-            lost_updates(observations, findings);
+            report_lost_updates(observations, findings);
             if version == ordered.last().copied() {
-                self.add_misses(observations, &open);
+                self.add_anti_dependencies(observations, &unordered);
                 if let [(read, _)] = updates(observations)[..] {
-                    open.iter().for_each(|&write| self.add(read, write, Conflict::ReadWrite, Basis::Direct));
+                    for &write in &unordered {
+                        self.add(read, write, Conflict::ReadWrite, Basis::Direct);
+                    }
                 }
             } else if is_list {
-                for seen in observations {
-                    self.add(seen.read, ordered[seen.length], Conflict::ReadWrite, Basis::Direct);
+                for observation in observations {
+                    self.add(observation.read, ordered[observation.length], Conflict::ReadWrite, Basis::Direct);
                 }
             } else {
-                let later: Vec<At> = updates(observations).into_iter().map(|(_, write)| write).collect();
-                self.add_misses(observations, &later);
+                let later: Vec<OpId> = updates(observations).into_iter().map(|(_, write)| write).collect();
+                self.add_anti_dependencies(observations, &later);
             }
         }
-        self.add_runs(key, &open, &versions);
+        self.add_chains(key, &unordered, &versions);
     }
 
     /// Orders the appends that the longest read found. Returns the others, which all come later.
-    fn add_appends(&mut self, longest: At, ordered: &[At], mut writes: Vec<At>) -> Vec<At> {
+    fn add_appends(&mut self, longest: OpId, ordered: &[OpId], mut writes: Vec<OpId>) -> Vec<OpId> {
         for pair in ordered.windows(2) {
             self.add(pair[0], pair[1], Conflict::WriteWrite, Basis::BothSeen(longest));
         }
         let Some(&last) = ordered.last() else { return writes };
-        let seen: BTreeSet<At> = ordered.iter().copied().collect();
-        writes.retain(|write| !seen.contains(write) && write.transaction != last.transaction);
+        let observed: BTreeSet<OpId> = ordered.iter().copied().collect();
+        writes.retain(|write| !observed.contains(write) && write.transaction != last.transaction);
         for &write in &writes {
             self.add(last, write, Conflict::WriteWrite, Basis::FirstSeen(longest));
         }
@@ -115,35 +125,46 @@ impl Dependencies {
     }
 
     /// Puts the transactions that only read a version before the writers of later ones.
-    fn add_misses(&mut self, observations: &[Observation], later: &[At]) {
-        let mut reads: Vec<At> =
-            observations.iter().filter(|seen| seen.write.is_none()).map(|seen| seen.read).collect();
+    fn add_anti_dependencies(&mut self, observations: &[Observation], later: &[OpId]) {
+        let mut reads: Vec<OpId> = observations
+            .iter()
+            .filter(|observation| observation.write.is_none())
+            .map(|observation| observation.read)
+            .collect();
         if reads.len() > 1 && later.len() > 1 {
-            let junction = At { transaction: self.transactions + self.junctions, op: 0 };
-            self.junctions += 1;
+            let junction = OpId { transaction: self.transaction_count + self.junction_count, op: 0 };
+            self.junction_count += 1;
             for read in std::mem::replace(&mut reads, vec![junction]) {
                 self.add(read, junction, Conflict::ReadWrite, Basis::Direct);
             }
         }
         for read in reads {
-            later.iter().for_each(|&write| self.add(read, write, Conflict::ReadWrite, Basis::Direct));
+            for &write in later {
+                self.add(read, write, Conflict::ReadWrite, Basis::Direct);
+            }
         }
     }
 
-    fn add_runs(&mut self, key: usize, open: &[At], versions: &BTreeMap<Option<At>, Vec<Observation>>) {
-        let observations = |write: At| versions.get(&Some(write)).map_or(&[][..], Vec::as_slice);
-        let next = |write: At| updates(observations(write)).first().map(|&(_, next)| next);
-        let continuations: BTreeSet<At> = open.iter().filter_map(|&write| next(write)).collect();
-        if open.len() < continuations.len() + 2 {
+    fn add_chains(&mut self, key: usize, unordered: &[OpId], versions: &BTreeMap<Option<OpId>, Vec<Observation>>) {
+        let observations = |write: OpId| versions.get(&Some(write)).map_or(&[][..], Vec::as_slice);
+        let next = |write: OpId| updates(observations(write)).first().map(|&(_, next)| next);
+        let continuations: BTreeSet<OpId> = unordered.iter().filter_map(|&write| next(write)).collect();
+        // A key with fewer than two chains leaves nothing to order.
+        if unordered.len() < continuations.len() + 2 {
             return;
         }
-        for &first in open.iter().filter(|write| !continuations.contains(write)) {
+        for &first in unordered.iter().filter(|write| !continuations.contains(write)) {
             let last = std::iter::successors(Some(first), |&write| next(write)).last().unwrap_or(first);
-            self.runs.push(Run { key, first, last, reads: observations(last).iter().map(|seen| seen.read).collect() });
+            self.chains.push(WriteChain {
+                key,
+                first,
+                last,
+                reads: observations(last).iter().map(|observation| observation.read).collect(),
+            });
         }
     }
 
-    fn add(&mut self, from: At, to: At, conflict: Conflict, basis: Basis) {
+    fn add(&mut self, from: OpId, to: OpId, conflict: Conflict, basis: Basis) {
         if from.transaction != to.transaction {
             self.known.push(Dependency { from, to, conflict, basis });
         }
@@ -151,15 +172,23 @@ impl Dependencies {
 }
 
 /// The read and the write of each transaction that based a write on this version.
-fn updates(observations: &[Observation]) -> Vec<(At, At)> {
-    observations.iter().filter(|seen| seen.is_last).filter_map(|seen| Some((seen.read, seen.write?))).collect()
+fn updates(observations: &[Observation]) -> Vec<(OpId, OpId)> {
+    observations
+        .iter()
+        .filter(|observation| observation.is_last)
+        .filter_map(|observation| Some((observation.read, observation.write?)))
+        .collect()
 }
 
 /// If two transactions update the same version, the second to write has lost the other's update.
-fn lost_updates(observations: &[Observation], findings: &mut Findings) {
-    let miss = |from, to| Dependency { from, to, conflict: Conflict::ReadWrite, basis: Basis::Direct };
+fn report_lost_updates(observations: &[Observation], findings: &mut Findings) {
+    let anti_dependency = |from, to| Dependency { from, to, conflict: Conflict::ReadWrite, basis: Basis::Direct };
     for pair in updates(observations).windows(2) {
-        let [(read, write), (other_read, other_write)] = [pair[0], pair[1]];
-        findings.cycle(AnomalyKind::LostUpdate, vec![miss(read, other_write), miss(other_read, write)]);
+        let (read, write) = pair[0];
+        let (other_read, other_write) = pair[1];
+        findings.add_cycle(
+            AnomalyKind::LostUpdate,
+            vec![anti_dependency(read, other_write), anti_dependency(other_read, write)],
+        );
     }
 }

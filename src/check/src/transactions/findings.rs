@@ -2,8 +2,8 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use super::anomaly::{Anomaly, AnomalyKind, Dependency, Evidence, Flaw};
-use super::history::At;
+use super::anomaly::{Anomaly, AnomalyKind, Dependency, Evidence, ReadAnomaly};
+use super::history::OpId;
 use super::level::Level;
 
 #[derive(Debug, Default)]
@@ -14,11 +14,11 @@ pub(super) struct Findings {
 }
 
 impl Findings {
-    pub(super) fn read(&mut self, read: At, flaw: Flaw) {
-        self.add(flaw.kind(), Evidence::Read(read, flaw));
+    pub(super) fn add_read(&mut self, read: OpId, anomaly: ReadAnomaly) {
+        self.add(anomaly.kind(), Evidence::Read(read, anomaly));
     }
 
-    pub(super) fn cycle(&mut self, kind: AnomalyKind, cycle: Vec<Dependency>) {
+    pub(super) fn add_cycle(&mut self, kind: AnomalyKind, cycle: Vec<Dependency>) {
         let evidence = Evidence::Cycle(cycle);
         if self.cycles.insert((kind, evidence.transactions())) {
             self.add(kind, evidence);
@@ -26,14 +26,15 @@ impl Findings {
     }
 
     pub(super) fn add(&mut self, kind: AnomalyKind, evidence: Evidence) {
-        let Some(known) = self.anomalies.get_mut(&kind) else {
+        let Some(existing) = self.anomalies.get_mut(&kind) else {
             self.anomalies.insert(kind, Anomaly { kind, count: 1, evidence });
             return;
         };
-        known.count += 1;
-        if matches!((&evidence, &known.evidence), (Evidence::Cycle(new), Evidence::Cycle(old)) if new.len() < old.len())
+        existing.count += 1;
+        if let (Evidence::Cycle(new), Evidence::Cycle(old)) = (&evidence, &existing.evidence)
+            && new.len() < old.len()
         {
-            known.evidence = evidence;
+            existing.evidence = evidence;
         }
     }
 

@@ -1,26 +1,26 @@
-//! Dependencies as a directed graph, drawn so that its cycles are exactly those of interest.
+//! Turns dependencies into a directed graph whose cycles are exactly the anomalies of interest.
 
 use super::anomaly::{Conflict, Dependency};
 use super::dependencies::Dependencies;
 
-/// Which cycles a graph has.
+/// Selects the cycles that a [`Graph`] contains.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum View {
-    /// Those of write dependencies.
+pub(super) enum Projection {
+    /// Cycles of write dependencies.
     Writes,
-    /// Those of write and read dependencies.
-    Flow,
-    /// Those without two anti-dependencies in a row. A transaction is two nodes, its start and its commit: an
+    /// Cycles of write and read dependencies.
+    InformationFlow,
+    /// Cycles without two anti-dependencies in a row. A transaction is two nodes, its start and its commit: an
     /// anti-dependency leads from a start to a commit, and the other kinds from a commit to a start.
     Snapshots,
-    /// All of them, including those with real time once that is among the dependencies.
+    /// All cycles, including those through real-time edges once they have been added.
     Serial,
 }
 
 pub(super) struct Graph<'d> {
     dependencies: &'d Dependencies,
-    view: View,
-    /// By node. The commit of a transaction has the transaction's number.
+    projection: Projection,
+    /// The outgoing edges of each node. A transaction's commit node has the transaction's index.
     pub(super) edges: Vec<Vec<Edge>>,
 }
 
@@ -32,71 +32,81 @@ pub(super) struct Edge {
 }
 
 impl<'d> Graph<'d> {
-    pub(super) fn new(dependencies: &'d Dependencies, view: View) -> Self {
-        let mut edges = vec![Vec::new(); dependencies.transactions + dependencies.junctions];
-        if view == View::Snapshots {
-            edges.extend((0..dependencies.transactions).map(|to| vec![Edge { to, dependency: None }]));
+    pub(super) fn new(dependencies: &'d Dependencies, projection: Projection) -> Self {
+        let mut edges = vec![Vec::new(); dependencies.transaction_count + dependencies.junction_count];
+        if projection == Projection::Snapshots {
+            edges.extend((0..dependencies.transaction_count).map(|to| vec![Edge { to, dependency: None }]));
         }
-        let weakest = match view {
-            View::Writes => Conflict::WriteWrite,
-            View::Flow => Conflict::WriteRead,
-            View::Snapshots => Conflict::ReadWrite,
-            View::Serial => Conflict::RealTime,
+        let weakest = match projection {
+            Projection::Writes => Conflict::WriteWrite,
+            Projection::InformationFlow => Conflict::WriteRead,
+            Projection::Snapshots => Conflict::ReadWrite,
+            Projection::Serial => Conflict::RealTime,
         };
-        let mut graph = Self { dependencies, view, edges };
+        let mut graph = Self { dependencies, projection, edges };
         for (index, dependency) in dependencies.known.iter().enumerate().filter(|(_, known)| known.conflict <= weakest)
         {
-            let (from, to) = graph.ends(dependency);
+            let (from, to) = graph.endpoints(dependency);
             graph.edges[from].push(Edge { to, dependency: Some(index) });
         }
         graph
     }
 
     /// The nodes that a dependency leads from and to.
-    pub(super) fn ends(&self, dependency: &Dependency) -> (usize, usize) {
+    pub(super) fn endpoints(&self, dependency: &Dependency) -> (usize, usize) {
         let (from, to) = (dependency.from.transaction, dependency.to.transaction);
-        if dependency.conflict == Conflict::ReadWrite { (self.start(from), to) } else { (from, self.start(to)) }
+        if dependency.conflict == Conflict::ReadWrite {
+            (self.start_node(from), to)
+        } else {
+            (from, self.start_node(to))
+        }
     }
 
-    pub(super) fn start(&self, transaction: usize) -> usize {
-        let Dependencies { transactions, junctions, .. } = self.dependencies;
-        let is_split = self.view == View::Snapshots && transaction < *transactions;
-        if is_split { transactions + junctions + transaction } else { transaction }
+    /// Returns the node of a transaction's start, which differs from its commit only in [`Projection::Snapshots`].
+    pub(super) fn start_node(&self, transaction: usize) -> usize {
+        let Dependencies { transaction_count, junction_count, .. } = self.dependencies;
+        let is_split = self.projection == Projection::Snapshots && transaction < *transaction_count;
+        if is_split { transaction_count + junction_count + transaction } else { transaction }
     }
 
-    /// By node, the number of its strongly connected component. No edge leads to a higher number.
+    /// Returns the id of each node's strongly connected component. No edge leads to a higher id.
     ///
-    /// Tarjan's algorithm, with a stack of its own because chains of dependencies are as long as the history.
+    /// This is Tarjan's algorithm with an explicit stack, because a path can be as long as the history.
     pub(super) fn components(&self) -> Vec<usize> {
         const NONE: usize = usize::MAX;
-        let nodes = self.edges.len();
-        let (mut entered, mut low, mut component) = (vec![NONE; nodes], vec![NONE; nodes], vec![NONE; nodes]);
-        let (mut clock, mut components) = (0, 0);
-        let (mut path, mut unassigned) = (Vec::new(), Vec::new());
-        for root in 0..nodes {
+        let node_count = self.edges.len();
+        let mut entered = vec![NONE; node_count];
+        let mut low_link = vec![NONE; node_count];
+        let mut component = vec![NONE; node_count];
+        let mut clock = 0;
+        let mut component_count = 0;
+        let mut path = Vec::new();
+        let mut unassigned = Vec::new();
+        for root in 0..node_count {
             if entered[root] == NONE {
                 path.push((root, 0));
             }
-            while let Some((node, next)) = path.pop() {
-                if next == 0 {
-                    (entered[node], low[node]) = (clock, clock);
+            while let Some((node, next_edge)) = path.pop() {
+                if next_edge == 0 {
+                    entered[node] = clock;
+                    low_link[node] = clock;
                     clock += 1;
                     unassigned.push(node);
                 }
-                if let Some(&Edge { to, .. }) = self.edges[node].get(next) {
-                    path.push((node, next + 1));
+                if let Some(&Edge { to, .. }) = self.edges[node].get(next_edge) {
+                    path.push((node, next_edge + 1));
                     if entered[to] == NONE {
                         path.push((to, 0));
                     } else if component[to] == NONE {
-                        low[node] = low[node].min(entered[to]);
+                        low_link[node] = low_link[node].min(entered[to]);
                     }
-                } else if low[node] == entered[node] {
+                } else if low_link[node] == entered[node] {
                     while let Some(member) = unassigned.pop_if(|member| entered[*member] >= entered[node]) {
-                        component[member] = components;
+                        component[member] = component_count;
                     }
-                    components += 1;
+                    component_count += 1;
                 } else if let Some(&(parent, _)) = path.last() {
-                    low[parent] = low[parent].min(low[node]);
+                    low_link[parent] = low_link[parent].min(low_link[node]);
                 }
             }
         }

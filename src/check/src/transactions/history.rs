@@ -2,7 +2,7 @@
 
 use crate::history::Datum;
 
-/// What clients asked and were told, in the order in which the transactions began.
+/// The transactions of all clients, in the order in which they began.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct History {
     pub(super) transactions: Vec<Transaction>,
@@ -10,7 +10,7 @@ pub struct History {
     pub(super) keys: Vec<Key>,
     pub(super) values: Vec<Value>,
     pub(super) has_unnamed_process: bool,
-    pub(super) joined: Option<i64>,
+    pub(super) merged_number: Option<i64>,
 }
 
 impl History {
@@ -19,7 +19,6 @@ impl History {
         &self.transactions
     }
 
-    /// The names of the processes.
     pub fn processes(&self) -> &[String] {
         &self.processes
     }
@@ -29,9 +28,9 @@ impl History {
         self.has_unnamed_process
     }
 
-    /// The first number that also stood there as text, if the two were taken for one value.
-    pub fn joined(&self) -> Option<i64> {
-        self.joined
+    /// The first number that also appeared as a string, if the two were treated as one value.
+    pub fn merged_number(&self) -> Option<i64> {
+        self.merged_number
     }
 
     /// Whether any committed transaction reads.
@@ -40,79 +39,73 @@ impl History {
         committed.flat_map(|transaction| &transaction.ops).any(|op| matches!(op.action, Action::Read(_)))
     }
 
-    /// How many keys there are.
-    pub fn keys(&self) -> usize {
+    pub fn key_count(&self) -> usize {
         self.keys.len()
     }
 
-    /// Whether any key is of this kind.
-    pub fn has(&self, kind: KeyKind) -> bool {
-        self.keys.iter().any(|key| key.is(kind))
+    pub fn has_key_of_kind(&self, kind: KeyKind) -> bool {
+        self.keys.iter().any(|key| key.has_kind(kind))
     }
 
     /// The key that an operation reads or writes.
-    pub fn key_of(&self, at: At) -> &Datum {
-        &self.keys[self.op(at).key].name
+    pub fn key_of(&self, op_id: OpId) -> &Datum {
+        &self.keys[self.op(op_id).key].name
     }
 
-    pub(super) fn op(&self, at: At) -> &Op {
-        &self.transactions[at.transaction].ops[at.op]
+    pub(super) fn op(&self, op_id: OpId) -> &Op {
+        &self.transactions[op_id.transaction].ops[op_id.op]
     }
 
-    /// What a read found. A write finds nothing.
-    pub(super) fn found(&self, at: At) -> &[usize] {
-        match &self.op(at).action {
-            Action::Read(found) => found,
+    /// Returns the result of a read, or an empty slice for a write.
+    pub(super) fn values_read(&self, op_id: OpId) -> &[usize] {
+        match &self.op(op_id).action {
+            Action::Read(values) => values,
             Action::Write(_) => &[],
         }
     }
 
-    pub(super) fn write(&self, value: usize) -> Option<&Write> {
+    pub(super) fn write_of(&self, value: usize) -> Option<&Write> {
         self.values[value].write.as_ref()
     }
 }
 
-/// One transaction of a client.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Transaction {
     /// An index into [`History::processes`].
     pub process: usize,
-    /// How it ended.
     pub outcome: Outcome,
-    /// The line of its first event, from 1.
+    /// The one-based line of its first event.
     pub line: u32,
     /// The line of its last event.
     pub end_line: u32,
-    /// Whether the history has its `invoke`.
-    pub has_start: bool,
-    /// The position of the latest event that surely came before its start, from 1; or 0.
+    /// False if the history has only the transaction's completion.
+    pub has_invocation: bool,
+    /// The one-based position of the latest event known to precede its start, or 0.
     pub(super) began_after: usize,
     /// The position of its `ok` among all events, if it has one.
-    pub(super) acknowledged: Option<usize>,
+    pub(super) acknowledged_at: Option<usize>,
     pub(super) ops: Vec<Op>,
 }
 
-/// What a client knows about its transaction.
+/// A transaction's outcome, as far as its client knows.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Outcome {
-    /// It committed.
     Committed,
-    /// It aborted, so nobody may see its writes.
+    /// Aborted, so its writes must never be visible.
     Failed,
-    /// It may have committed, and nobody knows what it read.
+    /// Possibly committed. Its reads are unknown.
     Unknown,
 }
 
-/// Where an operation stands in a history.
+/// Identifies one operation of one transaction.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub struct At {
+pub struct OpId {
     /// An index into [`History::transactions`].
     pub transaction: usize,
-    /// Its position in that transaction, from 0.
+    /// An index into that transaction's operations.
     pub op: usize,
 }
 
-/// What a key holds.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum KeyKind {
     /// One value, which a write replaces.
@@ -138,15 +131,15 @@ pub(super) enum Action {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) struct Key {
     pub(super) name: Datum,
-    /// With the line that first showed it. Unknown while the key has only been found empty.
+    /// The kind, and the line that first revealed it. `None` while the key has only been read as empty.
     pub(super) kind: Option<(KeyKind, u32)>,
-    /// What a register held before the first transaction.
+    /// A register's value before the first transaction.
     pub(super) initial: Option<usize>,
 }
 
 impl Key {
-    pub(super) fn is(&self, kind: KeyKind) -> bool {
-        self.kind.is_some_and(|(own, _)| own == kind)
+    pub(super) fn has_kind(&self, kind: KeyKind) -> bool {
+        self.kind.is_some_and(|(actual, _)| actual == kind)
     }
 }
 
@@ -160,7 +153,7 @@ pub(super) struct Value {
 /// The only write of a value.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) struct Write {
-    pub(super) at: At,
+    pub(super) op_id: OpId,
     /// The value that the same transaction wrote to the key just before.
     pub(super) previous: Option<usize>,
     /// The value that it wrote next. If there is one, this write is intermediate.

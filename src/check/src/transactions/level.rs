@@ -1,4 +1,4 @@
-//! The isolation levels that are judged.
+//! The isolation levels that the checker decides.
 
 /// An isolation level. Each one implies those before it, and only the last says anything about real time.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -20,7 +20,7 @@ impl Level {
     pub const ALL: [Self; 4] =
         [Self::ReadCommitted, Self::SnapshotIsolation, Self::Serializable, Self::StrictSerializable];
 
-    /// Its name on the command line and in JSON.
+    /// The name on the command line and in JSON.
     pub fn word(self) -> &'static str {
         match self {
             Self::ReadCommitted => "read-committed",
@@ -30,7 +30,7 @@ impl Level {
         }
     }
 
-    /// Its name after "it satisfies" or "it rules out".
+    /// The name in a sentence, such as after "it satisfies".
     pub fn noun(self) -> &'static str {
         match self {
             Self::ReadCommitted => "read committed",

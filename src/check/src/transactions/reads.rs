@@ -2,15 +2,14 @@
 
 use std::collections::BTreeMap;
 
-use super::anomaly::Flaw;
+use super::anomaly::ReadAnomaly;
 use super::findings::Findings;
-use super::history::{Action, At, History, KeyKind, Outcome};
+use super::history::{Action, History, KeyKind, OpId, Outcome};
 
-/// What the reads of a history reveal.
-pub(super) struct Reads {
-    /// By transaction: whether it committed. One of unknown outcome did if a read found any of its writes; otherwise
-    /// it is left out, which can only remove dependencies.
-    pub(super) committed: Vec<bool>,
+pub(super) struct TracedReads {
+    /// Indexed by transaction. One of unknown outcome counts as committed if any of its writes was read. Otherwise it
+    /// is left out, which can only remove dependencies.
+    pub(super) is_committed: Vec<bool>,
     pub(super) keys: Vec<KeyReads>,
 }
 
@@ -18,39 +17,40 @@ pub(super) struct Reads {
 pub(super) struct KeyReads {
     pub(super) observations: Vec<Observation>,
     /// The longest read of a list. Every other read is a prefix of it, unless the key is corrupt.
-    pub(super) longest: Option<At>,
+    pub(super) longest: Option<OpId>,
     /// Whether some read of a list is impossible, so that no order of appends may be inferred from it.
-    pub(super) corrupt: bool,
+    pub(super) is_corrupt: bool,
 }
 
 /// A committed version, as a transaction other than its writer saw it.
 #[derive(Clone, Copy)]
 pub(super) struct Observation {
-    pub(super) read: At,
+    pub(super) read: OpId,
     /// The last value before the reader's own appends; `None` for the initial version.
     pub(super) version: Option<usize>,
-    /// How many elements that version of a list has.
+    /// The number of elements in that version of a list.
     pub(super) length: usize,
     /// The reader's last write to the key, if it has one.
-    pub(super) write: Option<At>,
+    pub(super) write: Option<OpId>,
     /// Whether it is the last version of the key that the reader saw.
     pub(super) is_last: bool,
 }
 
-/// What one transaction has done to one key so far.
+/// One transaction's reads and writes of one key so far.
 #[derive(Default)]
-struct Touched {
+struct KeyActivity {
     written: Vec<usize>,
     observations: Vec<Observation>,
 }
 
-pub(super) fn trace(history: &History, findings: &mut Findings) -> Reads {
-    let committed = history.transactions.iter().map(|transaction| transaction.outcome == Outcome::Committed).collect();
-    let reads = Reads { committed, keys: vec![KeyReads::default(); history.keys.len()] };
-    let mut tracer = Tracer { history, findings, reads, last_found_by: vec![None; history.values.len()] };
+pub(super) fn trace(history: &History, findings: &mut Findings) -> TracedReads {
+    let is_committed =
+        history.transactions.iter().map(|transaction| transaction.outcome == Outcome::Committed).collect();
+    let reads = TracedReads { is_committed, keys: vec![KeyReads::default(); history.keys.len()] };
+    let mut tracer = Tracer { history, findings, reads, last_read_by: vec![None; history.values.len()] };
     for (index, transaction) in history.transactions.iter().enumerate() {
         if transaction.outcome == Outcome::Committed {
-            tracer.transaction(index);
+            tracer.trace_transaction(index);
         }
     }
     tracer.reads
@@ -59,118 +59,121 @@ pub(super) fn trace(history: &History, findings: &mut Findings) -> Reads {
 struct Tracer<'h> {
     history: &'h History,
     findings: &'h mut Findings,
-    reads: Reads,
-    /// By value: the latest read that has it.
-    last_found_by: Vec<Option<At>>,
+    reads: TracedReads,
+    /// For each value, the latest read that returned it.
+    last_read_by: Vec<Option<OpId>>,
 }
 
 impl Tracer<'_> {
-    fn transaction(&mut self, transaction: usize) {
-        let mut keys: BTreeMap<usize, Touched> = BTreeMap::new();
+    fn trace_transaction(&mut self, transaction: usize) {
+        let mut keys: BTreeMap<usize, KeyActivity> = BTreeMap::new();
         for (index, op) in self.history.transactions[transaction].ops.iter().enumerate() {
-            let touched = keys.entry(op.key).or_default();
+            let activity = keys.entry(op.key).or_default();
             match op.action {
-                Action::Write(value) => touched.written.push(value),
-                Action::Read(_) => self.read(At { transaction, op: index }, touched),
+                Action::Write(value) => activity.written.push(value),
+                Action::Read(_) => self.trace_read(OpId { transaction, op: index }, activity),
             }
         }
-        for (key, Touched { written, observations }) in keys {
+        for (key, KeyActivity { written, observations }) in keys {
             let write = written.last().map(|&value| self.writer(value));
             let count = observations.len();
-            let complete = |(index, seen)| Observation { write, is_last: index + 1 == count, ..seen };
+            let complete = |(index, observation)| Observation { write, is_last: index + 1 == count, ..observation };
             self.reads.keys[key].observations.extend(observations.into_iter().enumerate().map(complete));
         }
     }
 
-    fn read(&mut self, read: At, touched: &mut Touched) {
+    fn trace_read(&mut self, read: OpId, activity: &mut KeyActivity) {
         let key = self.history.op(read).key;
-        let is_list = self.history.keys[key].is(KeyKind::List);
-        if let Some(flaw) = self.elements(read) {
-            self.reads.keys[key].corrupt |= is_list;
-            return self.findings.read(read, flaw);
+        let is_list = self.history.keys[key].has_kind(KeyKind::List);
+        if let Some(anomaly) = self.check_elements(read) {
+            self.reads.keys[key].is_corrupt |= is_list;
+            return self.findings.add_read(read, anomaly);
         }
-        let external = match self.external(read, &touched.written) {
+        let external = match self.external_part(read, &activity.written) {
             Ok(Some(external)) => external,
             Ok(None) => return,
-            Err(flaw) => return self.findings.read(read, flaw),
+            Err(anomaly) => return self.findings.add_read(read, anomaly),
         };
         if is_list {
             self.compare_with_longest(read);
         }
         let version = external.last().copied().filter(|&value| Some(value) != self.history.keys[key].initial);
-        if let Some(write) = version.and_then(|value| self.history.write(value))
+        if let Some(write) = version.and_then(|value| self.history.write_of(value))
             && let Some(next) = write.next
         {
-            return self.findings.read(read, Flaw::Intermediate(write.at, self.writer(next)));
+            return self.findings.add_read(read, ReadAnomaly::Intermediate(write.op_id, self.writer(next)));
         }
-        match touched.observations.last() {
-            Some(before) if before.version == version => return,
-            Some(before) => self.findings.read(read, Flaw::Changed(before.read)),
+        match activity.observations.last() {
+            Some(previous) if previous.version == version => return,
+            Some(previous) => self.findings.add_read(read, ReadAnomaly::NonRepeatable(previous.read)),
             None => {}
         }
-        touched.observations.push(Observation { read, version, length: external.len(), write: None, is_last: false });
+        activity.observations.push(Observation { read, version, length: external.len(), write: None, is_last: false });
     }
 
-    /// Marks the writers of what a read found as committed. Returns the first value that can't be there.
-    fn elements(&mut self, read: At) -> Option<Flaw> {
+    /// Marks the writers of a read's values as committed. Returns the anomaly of the first impossible value.
+    fn check_elements(&mut self, read: OpId) -> Option<ReadAnomaly> {
         let history = self.history;
         let initial = history.keys[history.op(read).key].initial;
-        let mut first = None;
-        for (position, &value) in history.found(read).iter().enumerate() {
-            let Some(write) = history.write(value) else {
-                first = first.or((Some(value) != initial).then_some(Flaw::Unwritten(position)));
+        let mut first_anomaly = None;
+        for (position, &value) in history.values_read(read).iter().enumerate() {
+            let Some(write) = history.write_of(value) else {
+                first_anomaly = first_anomaly.or((Some(value) != initial).then_some(ReadAnomaly::Unwritten(position)));
                 continue;
             };
-            let is_list = history.keys[history.op(read).key].is(KeyKind::List);
-            let skipped = write.previous.filter(|&previous| is_list && self.last_found_by[previous] != Some(read));
-            let flaw = if history.transactions[write.at.transaction].outcome == Outcome::Failed {
-                Some(Flaw::Aborted(write.at))
+            let is_list = history.keys[history.op(read).key].has_kind(KeyKind::List);
+            let skipped = write.previous.filter(|&previous| is_list && self.last_read_by[previous] != Some(read));
+            let anomaly = if history.transactions[write.op_id.transaction].outcome == Outcome::Failed {
+                Some(ReadAnomaly::Aborted(write.op_id))
             } else {
-                self.reads.committed[write.at.transaction] = true;
-                if self.last_found_by[value] == Some(read) {
-                    Some(Flaw::Twice(write.at))
-                } else if write.at.transaction == read.transaction {
-                    (write.at > read).then_some(Flaw::Future(write.at))
+                self.reads.is_committed[write.op_id.transaction] = true;
+                if self.last_read_by[value] == Some(read) {
+                    Some(ReadAnomaly::DuplicateElement(write.op_id))
+                } else if write.op_id.transaction == read.transaction {
+                    (write.op_id > read).then_some(ReadAnomaly::FutureWrite(write.op_id))
                 } else {
-                    skipped.map(|previous| Flaw::Reordered(self.writer(previous), write.at))
+                    skipped.map(|previous| ReadAnomaly::Reordered(self.writer(previous), write.op_id))
                 }
             };
-            self.last_found_by[value] = Some(read);
-            first = first.or(flaw);
+            self.last_read_by[value] = Some(read);
+            first_anomaly = first_anomaly.or(anomaly);
         }
-        first
+        first_anomaly
     }
 
-    /// What a read shows of other transactions' writes; `None` if the reader has overwritten the register.
-    fn external<'h>(&self, read: At, own: &[usize]) -> Result<Option<&'h [usize]>, Flaw>
+    /// Strips the reader's own writes from a read's result. Returns `None` if the reader has overwritten the register.
+    fn external_part<'h>(&self, read: OpId, own_writes: &[usize]) -> Result<Option<&'h [usize]>, ReadAnomaly>
     where
         Self: 'h,
     {
-        let (key, found) = (&self.history.keys[self.history.op(read).key], self.history.found(read));
-        let visible = if key.is(KeyKind::List) { own } else { &own[own.len().saturating_sub(1)..] };
-        let mut from_end = found.iter().rev();
+        let key = &self.history.keys[self.history.op(read).key];
+        let values = self.history.values_read(read);
+        let visible =
+            if key.has_kind(KeyKind::List) { own_writes } else { &own_writes[own_writes.len().saturating_sub(1)..] };
+        let mut from_end = values.iter().rev();
         if let Some(&missed) = visible.iter().rev().find(|&value| from_end.next() != Some(value)) {
-            return Err(Flaw::MissesOwn(self.writer(missed)));
+            return Err(ReadAnomaly::MissesOwnWrite(self.writer(missed)));
         }
-        if found.is_empty() && key.initial.is_some() {
-            return Err(Flaw::Vanished);
+        if values.is_empty() && key.initial.is_some() {
+            return Err(ReadAnomaly::MissesInitialValue);
         }
-        Ok((own.is_empty() || key.is(KeyKind::List)).then(|| &found[..found.len() - visible.len()]))
+        Ok((own_writes.is_empty() || key.has_kind(KeyKind::List)).then(|| &values[..values.len() - visible.len()]))
     }
 
-    fn compare_with_longest(&mut self, read: At) {
+    fn compare_with_longest(&mut self, read: OpId) {
         let key = &mut self.reads.keys[self.history.op(read).key];
         let longest = *key.longest.get_or_insert(read);
-        let (found, known) = (self.history.found(read), self.history.found(longest));
-        if let Some(position) = found.iter().zip(known).position(|(a, b)| a != b) {
-            key.corrupt = true;
-            self.findings.read(read, Flaw::Diverges(longest, position));
-        } else if found.len() > known.len() {
+        let values = self.history.values_read(read);
+        let longest_values = self.history.values_read(longest);
+        if let Some(position) = values.iter().zip(longest_values).position(|(a, b)| a != b) {
+            key.is_corrupt = true;
+            self.findings.add_read(read, ReadAnomaly::Diverges(longest, position));
+        } else if values.len() > longest_values.len() {
             key.longest = Some(read);
         }
     }
 
-    fn writer(&self, value: usize) -> At {
-        self.history.write(value).expect("the value comes from a write").at
+    fn writer(&self, value: usize) -> OpId {
+        self.history.write_of(value).expect("the value comes from a write").op_id
     }
 }

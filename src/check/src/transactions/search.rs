@@ -1,36 +1,42 @@
-//! Decides whether the writes whose order is open can be ordered without a cycle.
+//! Searches for an acyclic order of the writes that the reads leave unordered.
 //!
-//! The problem is NP-complete (Papadimitriou 1979), so the search is bounded. It makes a choice only where two runs
-//! overlap in the current schedule. At a dead end it takes back the latest guess that is to blame and whatever followed
-//! from it, and keeps all other choices (Ginsberg, *Dynamic Backtracking*, 1993): conflicts in a long history are local.
+//! The problem is NP-complete (Papadimitriou 1979), so the search is bounded. It makes a choice only where two write
+//! chains overlap in the current schedule. At a dead end it retracts the latest guess that is to blame, along with its
+//! consequences. It keeps all other choices (Ginsberg, *Dynamic Backtracking*, 1993), because the conflicts in a long
+//! history are local.
 
 use std::collections::BTreeSet;
 
 use super::anomaly::{Basis, Case, Dependency};
-use super::cycles::{classify, tidy};
+use super::cycles::{classify, simplify};
 use super::dependencies::Dependencies;
-use super::graph::{Graph, View};
+use super::graph::{Graph, Projection};
 use super::history::History;
-use super::schedule::{Label, Pair, Schedule};
-use crate::history::{Bound, Limits};
+use super::schedule::{ChainPair, EdgeLabel, Schedule};
+use crate::history::{ExceededLimit, Limits};
 
-pub(super) enum Found {
-    /// An execution that explains every read.
+pub(super) enum SearchResult {
+    /// Some execution explains every read.
     Execution,
-    /// That there is none, with the last dead end.
-    Nothing(Box<[Case; 2]>),
-    Unknown(Bound),
+    /// No execution does. Holds the last dead end.
+    Impossible(Box<[Case; 2]>),
+    Unknown(ExceededLimit),
 }
 
-/// The known dependencies must have no cycle in this view, and no anomaly may rule out snapshot isolation.
-pub(super) fn search(history: &History, dependencies: &Dependencies, view: View, limits: Limits) -> Found {
-    if dependencies.runs.is_empty() {
-        return Found::Execution;
+/// The known dependencies must have no cycle in this projection, and no anomaly may rule out snapshot isolation.
+pub(super) fn search(
+    history: &History,
+    dependencies: &Dependencies,
+    projection: Projection,
+    limits: Limits,
+) -> SearchResult {
+    if dependencies.chains.is_empty() {
+        return SearchResult::Execution;
     }
-    let graph = Graph::new(dependencies, view);
-    let schedule = Schedule::new(history, &graph, &dependencies.runs);
+    let graph = Graph::new(dependencies, projection);
+    let schedule = Schedule::new(history, &graph, &dependencies.chains);
     let mut search = Search { history, dependencies, schedule, choices: Vec::new(), limits, steps: 0, bytes: 0 };
-    search.run().unwrap_or_else(Found::Unknown)
+    search.run().unwrap_or_else(SearchResult::Unknown)
 }
 
 struct Search<'g> {
@@ -40,134 +46,143 @@ struct Search<'g> {
     /// Every choice that was ever tried, in that order.
     choices: Vec<Choice>,
     limits: Limits,
-    /// Besides those of the schedule.
+    /// Excludes the steps that the schedule counts.
     steps: u64,
     bytes: usize,
 }
 
-/// The numbers of the guesses that something rests on. What rests on none is certain.
+/// The indices of the guesses that a conclusion depends on. With none, the conclusion is certain.
 type Guesses = BTreeSet<usize>;
 
 struct Choice {
-    pair: Pair,
-    /// A guess rests on itself; any other choice rests on the guesses that rule out its opposite.
-    rests_on: Box<[usize]>,
-    /// For a guess: the choices that rest on it, itself included.
-    supports: Vec<usize>,
-    is_in_force: bool,
+    pair: ChainPair,
+    /// A guess assumes only itself. A forced choice assumes the guesses that rule out its opposite.
+    assumptions: Box<[usize]>,
+    /// For a guess, the choices that assume it, including itself.
+    dependents: Vec<usize>,
+    is_active: bool,
 }
 
 /// A cycle that a choice would close.
 struct Obstacle {
     choice: usize,
-    cycle: Vec<Label>,
-    rests_on: Guesses,
+    cycle: Vec<EdgeLabel>,
+    assumptions: Guesses,
 }
 
-fn reversed((first, second): Pair) -> Pair {
+fn reversed((first, second): ChainPair) -> ChainPair {
     (second, first)
 }
 
 impl Search<'_> {
-    fn run(&mut self) -> Result<Found, Bound> {
-        while let Some(likely) = self.schedule.overlap() {
+    fn run(&mut self) -> Result<SearchResult, ExceededLimit> {
+        while let Some(likely) = self.schedule.find_overlap() {
             self.check_limits()?;
-            // Guess only if the opposite order is possible too: a needless guess would be tried again at every dead end.
-            let Some(one) = self.probe(reversed(likely)).or_else(|| self.choose(likely, None).err()) else { continue };
-            let opposite = reversed(self.choices[one.choice].pair);
-            let Err(other) = self.choose(opposite, Some(&one.rests_on)) else { continue };
-            if !self.backtrack(other.rests_on.clone())? {
-                let mut cases = [self.case(&one), self.case(&other)];
+            // Guess only if the opposite order is possible too, because dead ends would keep retrying a needless guess.
+            let Some(obstacle) = self.probe(reversed(likely)).or_else(|| self.choose(likely, None).err()) else {
+                continue;
+            };
+            let opposite = reversed(self.choices[obstacle.choice].pair);
+            let Err(opposite_obstacle) = self.choose(opposite, Some(&obstacle.assumptions)) else { continue };
+            if !self.backtrack(opposite_obstacle.assumptions.clone())? {
+                let mut cases = [self.to_case(&obstacle), self.to_case(&opposite_obstacle)];
                 cases.sort_by_key(|case| case.first);
-                return Ok(Found::Nothing(Box::new(cases)));
+                return Ok(SearchResult::Impossible(Box::new(cases)));
             }
         }
-        Ok(Found::Execution)
+        Ok(SearchResult::Execution)
     }
 
     /// Reverses the latest of some guesses that can't all be right. Returns false if no guess is left to reverse.
-    fn backtrack(&mut self, mut blamed: Guesses) -> Result<bool, Bound> {
+    fn backtrack(&mut self, mut blamed: Guesses) -> Result<bool, ExceededLimit> {
         while let Some(guess) = blamed.pop_last() {
             self.check_limits()?;
-            for index in std::mem::take(&mut self.choices[guess].supports) {
+            for index in std::mem::take(&mut self.choices[guess].dependents) {
                 let choice = &mut self.choices[index];
-                if std::mem::take(&mut choice.is_in_force) {
-                    self.schedule.lift(index, choice.pair);
+                if std::mem::take(&mut choice.is_active) {
+                    self.schedule.retract(index, choice.pair);
                 }
             }
             match self.choose(reversed(self.choices[guess].pair), Some(&blamed)) {
                 Ok(()) => return Ok(true),
-                Err(obstacle) => blamed = obstacle.rests_on,
+                Err(obstacle) => blamed = obstacle.assumptions,
             }
         }
         Ok(false)
     }
 
-    /// Orders two runs, as a guess or because the given guesses rule out the opposite.
-    fn choose(&mut self, pair: Pair, forced_by: Option<&Guesses>) -> Result<(), Obstacle> {
+    /// Orders two chains, as a guess or because the given guesses rule out the opposite.
+    fn choose(&mut self, pair: ChainPair, forced_by: Option<&Guesses>) -> Result<(), Obstacle> {
         let choice = self.choices.len();
-        let rests_on: Box<[usize]> =
+        let assumptions: Box<[usize]> =
             forced_by.map_or_else(|| [choice].into(), |guesses| guesses.iter().copied().collect());
         let imposed = self.schedule.impose(choice, pair);
-        let edges = if imposed.is_ok() { 2 * self.schedule.implied(pair).count() } else { 0 };
-        self.steps += 1 + rests_on.len() as u64;
-        self.bytes += size_of::<Choice>() + 2 * size_of_val(&*rests_on) + edges * size_of::<(usize, Label)>();
+        let edge_count = if imposed.is_ok() { 2 * self.schedule.implied_dependencies(pair).count() } else { 0 };
+        self.steps += 1 + assumptions.len() as u64;
+        self.bytes +=
+            size_of::<Choice>() + 2 * size_of_val(&*assumptions) + edge_count * size_of::<(usize, EdgeLabel)>();
         self.choices.push(Choice {
             pair,
-            rests_on: rests_on.clone(),
-            supports: Vec::new(),
-            is_in_force: imposed.is_ok(),
+            assumptions: assumptions.clone(),
+            dependents: Vec::new(),
+            is_active: imposed.is_ok(),
         });
         let Err(cycle) = imposed else {
-            rests_on.iter().for_each(|&guess| self.choices[guess].supports.push(choice));
+            for &guess in &assumptions {
+                self.choices[guess].dependents.push(choice);
+            }
             return Ok(());
         };
-        Err(self.obstacle(choice, cycle))
+        Err(self.analyze_cycle(choice, cycle))
     }
 
-    /// What stands in the way of an order, without choosing it.
-    fn probe(&mut self, pair: Pair) -> Option<Obstacle> {
+    /// Returns the obstacle to an order, if there is one, without choosing that order.
+    fn probe(&mut self, pair: ChainPair) -> Option<Obstacle> {
         let choice = self.choices.len();
         let cycle = self.schedule.probe(choice, pair)?;
         self.bytes += size_of::<Choice>();
-        self.choices.push(Choice { pair, rests_on: [].into(), supports: Vec::new(), is_in_force: false });
-        Some(self.obstacle(choice, cycle))
+        self.choices.push(Choice { pair, assumptions: [].into(), dependents: Vec::new(), is_active: false });
+        Some(self.analyze_cycle(choice, cycle))
     }
 
-    fn obstacle(&mut self, choice: usize, cycle: Vec<Label>) -> Obstacle {
-        let mut rests_on = Guesses::new();
+    fn analyze_cycle(&mut self, choice: usize, cycle: Vec<EdgeLabel>) -> Obstacle {
+        let mut assumptions = Guesses::new();
         for label in &cycle {
-            if let &Label::Chosen(index, _) = label {
-                self.steps += self.choices[index].rests_on.len() as u64;
-                rests_on.extend(self.choices[index].rests_on.iter().filter(|&&guess| guess != choice));
+            if let &EdgeLabel::Chosen(index, _) = label {
+                self.steps += self.choices[index].assumptions.len() as u64;
+                assumptions.extend(self.choices[index].assumptions.iter().filter(|&&guess| guess != choice));
             }
         }
-        Obstacle { choice, cycle, rests_on }
+        Obstacle { choice, cycle, assumptions }
     }
 
-    fn check_limits(&self) -> Result<(), Bound> {
+    fn check_limits(&self) -> Result<(), ExceededLimit> {
         if self.steps + self.schedule.steps() > self.limits.steps {
-            return Err(Bound::Steps(self.limits.steps));
+            return Err(ExceededLimit::Steps(self.limits.steps));
         }
         if self.bytes as u64 > self.limits.bytes {
-            return Err(Bound::Bytes(self.limits.bytes));
+            return Err(ExceededLimit::Bytes(self.limits.bytes));
         }
         Ok(())
     }
 
-    fn case(&self, obstacle: &Obstacle) -> Case {
+    fn to_case(&self, obstacle: &Obstacle) -> Case {
         let (first, second) = self.choices[obstacle.choice].pair;
-        let (first, second) = (&self.dependencies.runs[first], &self.dependencies.runs[second]);
-        let dependency = |label: &Label| match *label {
-            Label::Known(index) => Some(self.dependencies.known[index?]),
-            Label::Chosen(choice, index) => {
-                let implied = self.schedule.implied(self.choices[choice].pair).nth(index)?;
-                let is_assumed = choice == obstacle.choice && first.first == first.last;
+        let earlier = &self.dependencies.chains[first];
+        let later = &self.dependencies.chains[second];
+        let dependency = |label: &EdgeLabel| match *label {
+            EdgeLabel::Known(index) => Some(self.dependencies.known[index?]),
+            EdgeLabel::Chosen(choice, index) => {
+                let implied = self.schedule.implied_dependencies(self.choices[choice].pair).nth(index)?;
+                let is_assumed = choice == obstacle.choice && earlier.first == earlier.last;
                 Some(if is_assumed { Dependency { basis: Basis::Assumed, ..implied } } else { implied })
             }
         };
-        let cycle =
-            tidy(self.history, self.dependencies, &obstacle.cycle.iter().filter_map(dependency).collect::<Vec<_>>());
-        Case { first: first.first, second: second.first, kind: classify(self.history, &cycle), cycle }
+        let cycle = simplify(
+            self.history,
+            self.dependencies,
+            &obstacle.cycle.iter().filter_map(dependency).collect::<Vec<_>>(),
+        );
+        Case { first: earlier.first, second: later.first, kind: classify(self.history, &cycle), cycle }
     }
 }

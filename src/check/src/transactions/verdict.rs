@@ -1,18 +1,18 @@
-//! What a history of transactions comes to: a verdict for each level, and the anomalies behind them.
+//! The checker's entry point, and the report that it returns.
 
 use super::anomaly::{Anomaly, AnomalyKind, Evidence};
 use super::dependencies::Dependencies;
 use super::findings::Findings;
-use super::graph::View;
+use super::graph::Projection;
 use super::history::History;
 use super::level::Level;
-use super::search::{Found, search};
+use super::search::{SearchResult, search};
 use super::{cycles, reads, real_time};
-use crate::history::{Bound, Limits};
+use crate::history::{ExceededLimit, Limits};
 
-/// Judges a history at the three levels that ignore real time, and at strict serializability if that is `wanted`.
+/// Checks a history at the three levels that ignore real time, and at strict serializability if that is `requested`.
 /// The limits apply to each of at most three searches for an order of the writes.
-pub fn judge(history: &History, wanted: Level, limits: Limits) -> Report {
+pub fn judge(history: &History, requested: Level, limits: Limits) -> Report {
     let mut findings = Findings::default();
     let reads = reads::trace(history, &mut findings);
     let mut dependencies = Dependencies::infer(history, &reads, &mut findings);
@@ -20,39 +20,44 @@ pub fn judge(history: &History, wanted: Level, limits: Limits) -> Report {
     // Read committed needs no search: without a cycle so far, the open writes can follow any topological order.
     let mut undecided = Vec::new();
     let mut impossible = None;
-    for (level, view) in [(Level::Serializable, View::Serial), (Level::SnapshotIsolation, View::Snapshots)] {
+    for (level, projection) in
+        [(Level::Serializable, Projection::Serial), (Level::SnapshotIsolation, Projection::Snapshots)]
+    {
         if findings.rule_out(level) {
             continue;
         }
-        match search(history, &dependencies, view, limits) {
-            Found::Execution => break,
-            Found::Nothing(cases) => impossible = Some((level, cases)),
-            Found::Unknown(bound) => undecided.push((level, bound)),
+        match search(history, &dependencies, projection, limits) {
+            SearchResult::Execution => break,
+            SearchResult::Impossible(cases) => impossible = Some((level, cases)),
+            SearchResult::Unknown(limit) => undecided.push((level, limit)),
         }
     }
     if let Some((level, cases)) = impossible {
         findings.add(AnomalyKind::NoWriteOrder(level), Evidence::Cases(cases));
     }
-    let strongest = wanted.max(Level::Serializable);
+    let strongest = requested.max(Level::Serializable);
     if strongest == Level::StrictSerializable && !findings.rule_out(Level::Serializable) {
-        real_time::add(history, &reads, &mut dependencies);
+        real_time::add_dependencies(history, &reads, &mut dependencies);
         cycles::find_with_real_time(history, &dependencies, &mut findings);
-        match (!findings.rule_out(strongest)).then(|| search(history, &dependencies, View::Serial, limits)) {
-            Some(Found::Execution) => undecided.clear(),
-            Some(Found::Nothing(cases)) => findings.add(AnomalyKind::NoWriteOrder(strongest), Evidence::Cases(cases)),
-            Some(Found::Unknown(bound)) => undecided.push((strongest, bound)),
-            None => {}
+        if !findings.rule_out(strongest) {
+            match search(history, &dependencies, Projection::Serial, limits) {
+                SearchResult::Execution => undecided.clear(),
+                SearchResult::Impossible(cases) => {
+                    findings.add(AnomalyKind::NoWriteOrder(strongest), Evidence::Cases(cases));
+                }
+                SearchResult::Unknown(limit) => undecided.push((strongest, limit)),
+            }
         }
     }
     Report { anomalies: findings.finish(), undecided, strongest }
 }
 
-/// All that was found out about a history.
+/// The anomalies in one history, from which each level's verdict follows.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Report {
-    /// One example of each kind that was found, the gravest first.
+    /// One example of each kind that was found, the most severe first.
     pub anomalies: Vec<Anomaly>,
-    undecided: Vec<(Level, Bound)>,
+    undecided: Vec<(Level, ExceededLimit)>,
     strongest: Level,
 }
 
@@ -61,32 +66,29 @@ pub struct Report {
 pub enum Verdict {
     /// Some execution at this level explains every read.
     Holds,
-    /// None does, as [`Report::against`] shows.
+    /// None does, as [`Report::anomalies_ruling_out`] shows.
     Fails,
-    /// No anomaly was found, but the search for an order of the writes met a limit.
-    Unknown(Bound),
+    /// No anomaly was found, but the search for an order of the writes exceeded a limit.
+    Unknown(ExceededLimit),
 }
 
 impl Report {
-    /// The levels that were judged, the weakest first.
+    /// The levels that were checked, the weakest first.
     pub fn levels(&self) -> impl DoubleEndedIterator<Item = Level> {
         Level::ALL.into_iter().filter(|&level| level <= self.strongest)
     }
 
-    /// The verdict on a level.
-    ///
     /// # Panics
-    /// If that level was not judged.
+    /// Panics if `level` was not checked.
     pub fn verdict(&self, level: Level) -> Verdict {
-        assert!(level <= self.strongest, "{} was not judged", level.noun());
+        assert!(level <= self.strongest, "{} was not checked", level.noun());
         if self.against(level).next().is_some() {
             return Verdict::Fails;
         }
         let undecided = self.undecided.iter().find(|(undecided, _)| *undecided == level);
-        undecided.map_or(Verdict::Holds, |&(_, bound)| Verdict::Unknown(bound))
+        undecided.map_or(Verdict::Holds, |&(_, limit)| Verdict::Unknown(limit))
     }
 
-    /// The anomalies that rule out a level.
     pub fn against(&self, level: Level) -> impl Iterator<Item = &Anomaly> {
         self.anomalies.iter().filter(move |anomaly| anomaly.kind.rules_out() <= level)
     }

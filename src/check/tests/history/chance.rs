@@ -1,13 +1,14 @@
-//! Random histories, the same for the same seed.
+//! Generates random histories, reproducibly from a seed.
+
+use std::collections::VecDeque;
 
 use check::history::{Datum, Event, Function, History, Kind, Recorder};
 
-/// A stream of numbers (SplitMix64, Steele, Lea & Flood 2014).
+/// SplitMix64 (Steele, Lea & Flood 2014).
 #[derive(Clone, Debug)]
 pub(crate) struct Chance(pub(crate) u64);
 
 impl Chance {
-    /// The next number.
     pub(crate) fn next(&mut self) -> u64 {
         self.0 = self.0.wrapping_add(0x9E37_79B9_7F4A_7C15);
         let mut word = self.0;
@@ -16,204 +17,187 @@ impl Chance {
         word ^ (word >> 31)
     }
 
-    /// A number below `end`.
+    /// Returns a number in `0..end`.
     pub(crate) fn below(&mut self, end: u64) -> u64 {
         self.next() % end
     }
 
-    /// Yes in so many of a hundred cases.
-    pub(crate) fn percent(&mut self, of: u64) -> bool {
-        self.below(100) < of
+    /// Returns `true` with the given probability.
+    pub(crate) fn percent_chance(&mut self, percent: u64) -> bool {
+        self.below(100) < percent
     }
 
-    /// One of these.
-    pub(crate) fn pick<'t, T>(&mut self, all: &'t [T]) -> &'t T {
-        let at = self.below(all.len() as u64);
-        &all[usize::try_from(at).expect("it is small, and well formed")]
+    pub(crate) fn pick<'t, T>(&mut self, choices: &'t [T]) -> &'t T {
+        &choices[self.index(choices.len())]
+    }
+
+    fn index(&mut self, len: usize) -> usize {
+        self.below(len as u64) as usize
     }
 }
 
-/// What a random history is like.
+/// The parameters of a random history.
 #[derive(Clone, Debug)]
 pub(crate) struct Shape {
-    /// How many operations.
     pub(crate) ops: u64,
-    /// How many clients work at the same time.
+    /// The number of concurrent clients.
     pub(crate) clients: u64,
-    /// How many keys.
     pub(crate) keys: u64,
-    /// How many values; 0 for a new one each time.
+    /// The number of distinct values, or 0 to make every value unique.
     pub(crate) values: u64,
-    /// How many of a hundred operations end unknown.
+    /// The share of operations whose outcome is unknown.
     pub(crate) unknown: u64,
-    /// What is asked, each as often as it stands here.
+    /// The functions to choose from. Repeat one to make it more likely.
     pub(crate) asks: Vec<Function>,
-    /// How many of a hundred answers are made up.
+    /// The share of responses that are falsified.
     pub(crate) lies: u64,
 }
 
-/// A thing as a server would have it, for one key: told what is asked, answers.
-#[derive(Clone, Debug, Default)]
-struct Server {
-    value: Held,
-    /// What was there before.
-    past: Vec<Datum>,
-    holder: Option<u64>,
-    queue: std::collections::VecDeque<i64>,
-}
-
-/// What a key holds: a number, or text.
-#[derive(Clone, Debug, PartialEq, Eq, Default)]
-enum Held {
-    #[default]
-    Nothing,
-    Is(Datum),
-}
-
-impl Held {
-    fn datum(&self) -> Datum {
-        match self {
-            Self::Nothing => Datum::Nil,
-            Self::Is(datum) => datum.clone(),
-        }
-    }
-}
-
-#[derive(Clone, Debug)]
-struct Open {
-    process: u64,
-    key: usize,
-    function: Function,
-    value: Datum,
-    answer: Option<(Kind, Datum)>,
-}
-
-/// A history of clients of a correct server, but for the lies.
-pub(crate) fn random(chance: &mut Chance, shape: &Shape) -> History {
+/// Simulates clients of a correct server under a random scheduler, and falsifies some of the responses.
+pub(crate) fn random(rng: &mut Chance, shape: &Shape) -> History {
     let mut recorder = Recorder::new();
-    let mut servers = vec![Server::default(); usize::try_from(shape.keys).expect("it is small, and well formed")];
-    let mut clients: Vec<Option<Open>> =
-        vec![None; usize::try_from(shape.clients).expect("it is small, and well formed")];
-    let mut processes: Vec<u64> = (0..shape.clients).collect();
-    let (mut asked, mut fresh, mut next_process, mut line) = (0, 0, shape.clients, 0);
-    let mut tell = |open: &Open, kind: Kind, value: Datum| {
+    let mut line = 0;
+    let mut record = |op: &OpenOp, kind: Kind, value: Datum| {
         line += 1;
-        let key = Datum::Int(i64::try_from(open.key).expect("it is small, and well formed"));
-        let process = format!("C{}", open.process);
-        let event = Event { process, kind, function: open.function, key, value, time: Some(u64::from(line)) };
-        recorder.take(line, event).expect("it is small, and well formed");
+        let process = format!("C{}", op.process);
+        let event =
+            Event { process, kind, function: op.function, key: int(op.key as u64), value, time: Some(u64::from(line)) };
+        recorder.take(line, event).expect("generated events are well formed");
     };
+    let mut servers = vec![Server::default(); shape.keys as usize];
+    let mut open_ops: Vec<Option<OpenOp>> = vec![None; shape.clients as usize];
+    let mut processes: Vec<u64> = (0..shape.clients).collect();
+    let mut next_process = shape.clients;
+    let mut invoked_count = 0;
+    let mut last_unique_value = 0;
     loop {
-        let at = usize::try_from(chance.below(shape.clients)).expect("it is small, and well formed");
-        match clients[at].take() {
-            None if asked == shape.ops => {
-                if clients.iter().all(Option::is_none) {
-                    break;
+        let client = rng.index(open_ops.len());
+        match open_ops[client].take() {
+            None if invoked_count == shape.ops => {
+                if open_ops.iter().all(Option::is_none) {
+                    return recorder.finish();
                 }
             }
             None => {
-                asked += 1;
-                let function = *chance.pick(&shape.asks);
-                let mut value = || {
-                    fresh += 1;
-                    let number = if shape.values == 0 { fresh } else { chance.below(shape.values) };
-                    i64::try_from(number).expect("it is small, and well formed")
-                };
-                let value = match function {
-                    Function::Write | Function::Enqueue => Datum::Int(value()),
-                    Function::Append => Datum::Text(format!("{}.", value())),
-                    Function::Cas => Datum::List(vec![Datum::Int(value()), Datum::Int(value())]),
-                    Function::Read | Function::Acquire | Function::Release | Function::Dequeue => Datum::Nil,
-                };
-                let key = usize::try_from(chance.below(shape.keys)).expect("it is small, and well formed");
-                let open = Open { process: processes[at], key, function, value, answer: None };
-                tell(&open, Kind::Invoke, open.value.clone());
-                clients[at] = Some(open);
+                invoked_count += 1;
+                let function = *rng.pick(&shape.asks);
+                let argument = make_argument(function, || {
+                    last_unique_value += 1;
+                    if shape.values == 0 { last_unique_value } else { rng.below(shape.values) }
+                });
+                let key = rng.index(servers.len());
+                let op = OpenOp { process: processes[client], key, function, argument, response: None };
+                record(&op, Kind::Invoke, op.argument.clone());
+                open_ops[client] = Some(op);
             }
-            Some(mut open) if open.answer.is_none() => {
-                if chance.percent(shape.unknown) {
-                    // It takes effect, or does not; nobody knows.
-                    if chance.percent(50) {
-                        serve(&mut servers[open.key], &open);
+            Some(mut op) => match op.response.take() {
+                // A timeout: the operation may take effect, and the client may log `info`.
+                None if rng.percent_chance(shape.unknown) => {
+                    if rng.percent_chance(50) {
+                        servers[op.key].execute(&op);
                     }
-                    if chance.percent(50) {
-                        tell(&open, Kind::Info, open.value.clone());
+                    if rng.percent_chance(50) {
+                        record(&op, Kind::Info, op.argument.clone());
                     }
-                    processes[at] = next_process;
+                    processes[client] = next_process;
                     next_process += 1;
-                    continue;
                 }
-                open.answer = Some(serve(&mut servers[open.key], &open));
-                clients[at] = Some(open);
-            }
-            Some(open) => {
-                let (mut kind, mut value) = open.answer.clone().expect("it is small, and well formed");
-                if chance.percent(shape.lies) {
-                    match open.function {
-                        // Stale, as from a copy that lags behind.
-                        Function::Read if !servers[open.key].past.is_empty() && chance.percent(70) => {
-                            value = chance.pick(&servers[open.key].past).clone();
-                        }
-                        Function::Read | Function::Dequeue => {
-                            value = match chance.below(shape.values.max(3) + 1) {
-                                0 => Datum::Nil,
-                                number => Datum::Int(i64::try_from(number - 1).expect("it is small, and well formed")),
-                            }
-                        }
-                        Function::Cas => value = Datum::Bool(chance.percent(50)),
-                        Function::Acquire | Function::Release => kind = Kind::Ok,
-                        Function::Write | Function::Append | Function::Enqueue => {}
-                    }
+                None => {
+                    op.response = Some(servers[op.key].execute(&op));
+                    open_ops[client] = Some(op);
                 }
-                tell(&open, kind, value);
-            }
+                Some(_) if rng.percent_chance(shape.lies) => {
+                    record(&op, Kind::Ok, false_result(rng, shape, &servers[op.key], &op));
+                }
+                Some((kind, result)) => record(&op, kind, result),
+            },
         }
     }
-    recorder.finish()
 }
 
-fn serve(server: &mut Server, open: &Open) -> (Kind, Datum) {
-    if !matches!(open.function, Function::Read) {
-        server.past.push(server.value.datum());
+/// An operation whose client is still waiting.
+#[derive(Clone, Debug)]
+struct OpenOp {
+    process: u64,
+    key: usize,
+    function: Function,
+    argument: Datum,
+    /// Set once the server has executed the operation.
+    response: Option<(Kind, Datum)>,
+}
+
+fn make_argument(function: Function, mut next_value: impl FnMut() -> u64) -> Datum {
+    match function {
+        Function::Write | Function::Enqueue => int(next_value()),
+        Function::Append => Datum::Text(format!("{}.", next_value())),
+        Function::Cas => Datum::List(vec![int(next_value()), int(next_value())]),
+        Function::Read | Function::Acquire | Function::Release | Function::Dequeue => Datum::Nil,
     }
-    let number = |datum: &Datum| if let Datum::Int(number) = datum { *number } else { 0 };
-    match open.function {
-        Function::Read => (Kind::Ok, server.value.datum()),
-        Function::Write => {
-            server.value = Held::Is(open.value.clone());
-            (Kind::Ok, open.value.clone())
+}
+
+/// Makes up the result of a successful operation, regardless of what the server did.
+fn false_result(rng: &mut Chance, shape: &Shape, server: &Server, op: &OpenOp) -> Datum {
+    match op.function {
+        // A stale value, as from a lagging replica.
+        Function::Read if !server.past_values.is_empty() && rng.percent_chance(70) => {
+            rng.pick(&server.past_values).clone()
         }
-        Function::Cas => {
-            let Datum::List(pair) = &open.value else { unreachable!("a pair") };
-            let fits = server.value.datum() == pair[0];
-            if fits {
-                server.value = Held::Is(pair[1].clone());
+        Function::Read | Function::Dequeue => match rng.below(shape.values.max(3) + 1) {
+            0 => Datum::Nil,
+            number => int(number - 1),
+        },
+        Function::Cas => Datum::Bool(rng.percent_chance(50)),
+        Function::Acquire | Function::Release | Function::Write | Function::Append | Function::Enqueue => {
+            op.argument.clone()
+        }
+    }
+}
+
+fn int(number: u64) -> Datum {
+    Datum::Int(number.cast_signed())
+}
+
+/// A correct implementation of one key.
+#[derive(Clone, Debug, Default)]
+struct Server {
+    value: Option<Datum>,
+    past_values: Vec<Datum>,
+    lock_holder: Option<u64>,
+    queue: VecDeque<Datum>,
+}
+
+impl Server {
+    fn execute(&mut self, op: &OpenOp) -> (Kind, Datum) {
+        let current = self.value.clone().unwrap_or(Datum::Nil);
+        if op.function != Function::Read {
+            self.past_values.push(current.clone());
+        }
+        match op.function {
+            Function::Read => return (Kind::Ok, current),
+            Function::Write => self.value = Some(op.argument.clone()),
+            Function::Cas => {
+                let Datum::List(pair) = &op.argument else { unreachable!("a compare-and-set takes a pair") };
+                let is_match = current == pair[0];
+                if is_match {
+                    self.value = Some(pair[1].clone());
+                }
+                return (Kind::Ok, Datum::Bool(is_match));
             }
-            (Kind::Ok, Datum::Bool(fits))
+            Function::Append => {
+                let prefix = match current {
+                    Datum::Nil => String::new(),
+                    Datum::Text(text) => text,
+                    other => other.to_string(),
+                };
+                let Datum::Text(suffix) = &op.argument else { unreachable!("an append takes text") };
+                self.value = Some(Datum::Text(prefix + suffix));
+            }
+            Function::Acquire if self.lock_holder.is_none() => self.lock_holder = Some(op.process),
+            Function::Release if self.lock_holder == Some(op.process) => self.lock_holder = None,
+            Function::Acquire | Function::Release => return (Kind::Fail, Datum::Nil),
+            Function::Enqueue => self.queue.push_back(op.argument.clone()),
+            Function::Dequeue => return (Kind::Ok, self.queue.pop_front().unwrap_or(Datum::Nil)),
         }
-        Function::Append => {
-            let old = match server.value.datum() {
-                Datum::Nil => String::new(),
-                Datum::Text(text) => text,
-                other => other.to_string(),
-            };
-            let Datum::Text(more) = &open.value else { unreachable!("text") };
-            server.value = Held::Is(Datum::Text(old + more));
-            (Kind::Ok, open.value.clone())
-        }
-        Function::Acquire if server.holder.is_none() => {
-            server.holder = Some(open.process);
-            (Kind::Ok, Datum::Nil)
-        }
-        Function::Release if server.holder == Some(open.process) => {
-            server.holder = None;
-            (Kind::Ok, Datum::Nil)
-        }
-        Function::Acquire | Function::Release => (Kind::Fail, Datum::Nil),
-        Function::Enqueue => {
-            server.queue.push_back(number(&open.value));
-            (Kind::Ok, open.value.clone())
-        }
-        Function::Dequeue => (Kind::Ok, server.queue.pop_front().map_or(Datum::Nil, Datum::Int)),
+        (Kind::Ok, op.argument.clone())
     }
 }

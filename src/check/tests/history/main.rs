@@ -1,67 +1,74 @@
-//! The judge of histories against everything there is to try.
+//! Tests the history checker against brute force, on random histories.
 
-mod brute;
+mod brute_force;
+mod brute_force_weak;
 mod chance;
 mod property;
 mod transactions;
-mod views;
 
 use chance::{Chance, Shape, random};
 use check::history::linear::{self, Order, Outcome};
-use check::history::model::items;
-use check::history::{Function, History, Key, Level, Limits, ModelKind, Op, Options, Verdict, judge};
+use check::history::model::search_items;
+use check::history::{ExceededLimit, Function, History, Key, Level, Limits, ModelKind, Op, Options, Verdict, judge};
 
 use Function::{Acquire, Append, Cas, Dequeue, Enqueue, Read, Release, Write};
 
-/// Random small histories of a kind: the verdict is that of trying all orders, and an order that is found fits.
-fn agrees(kind: ModelKind, asks: &[Function], count: u64) {
-    let (mut fits, mut breaks) = (0, 0);
-    for seed in 0..count {
-        let mut chance = Chance(seed ^ 0xC0FFEE);
+/// Compares the verdicts on small random histories with brute force, and replays each linearization found.
+fn assert_matches_brute_force(kind: ModelKind, functions: &[Function], seed_count: u64) {
+    let mut valid_count = 0;
+    let mut invalid_count = 0;
+    for seed in 0..seed_count {
+        let mut rng = Chance(seed ^ 0xC0FFEE);
         let shape = Shape {
-            ops: 1 + chance.below(8),
-            clients: 1 + chance.below(4),
+            ops: 1 + rng.below(8),
+            clients: 1 + rng.below(4),
             keys: 1,
-            values: chance.below(4),
-            unknown: *chance.pick(&[0, 0, 20, 60]),
-            asks: asks.to_vec(),
-            lies: *chance.pick(&[0, 20, 50]),
+            values: rng.below(4),
+            unknown: *rng.pick(&[0, 0, 20, 60]),
+            asks: functions.to_vec(),
+            lies: *rng.pick(&[0, 20, 50]),
         };
-        let history = random(&mut chance, &shape);
-        let expected = brute::linearizable(&history, Key(0));
-        let report = judge(&history, &[Level::Linearizable], of(kind)).expect("the model fits");
-        match report.verdict(Level::Linearizable).expect("it was asked for") {
-            Verdict::Holds => assert!(expected, "seed {seed} fits:\n{}", told(&history)),
-            Verdict::Fails(_) => assert!(!expected, "seed {seed} breaks:\n{}", told(&history)),
+        let history = random(&mut rng, &shape);
+        let expected = brute_force::is_linearizable(&history, Key(0));
+        let report =
+            judge(&history, &[Level::Linearizable], options_for(kind)).expect("the model supports every operation");
+        match report.verdict(Level::Linearizable).expect("the level was requested") {
+            Verdict::Holds => assert!(expected, "seed {seed} was wrongly accepted:\n{}", format_history(&history)),
+            Verdict::Fails(_) => assert!(!expected, "seed {seed} was wrongly rejected:\n{}", format_history(&history)),
             other => panic!("seed {seed}: {other:?}"),
         }
-        let all: Vec<u32> = (0..).take(history.ops().len()).collect();
-        match linear::order(history.values(), kind, &items(&history, &all), Limits::default()) {
-            Order::Whole(order) => {
+        let all_ops: Vec<u32> = (0..).take(history.ops().len()).collect();
+        match linear::find_order(history.values(), kind, &search_items(&history, &all_ops), Limits::default()) {
+            Order::Complete(order) => {
                 assert!(expected, "seed {seed}: an order was found where there is none");
-                if let Err(wrong) = brute::explains(&history, Key(0), &order) {
-                    panic!("seed {seed}: {order:?}: {wrong}\n{}", told(&history));
+                if let Err(error) = brute_force::verify_linearization(&history, Key(0), &order) {
+                    panic!("seed {seed}: {order:?}: {error}\n{}", format_history(&history));
                 }
             }
-            Order::Part { .. } => assert!(!expected, "seed {seed}: no order was found:\n{}", told(&history)),
-            Order::Unknown(bound) => panic!("seed {seed}: {bound}"),
+            Order::Partial { .. } => {
+                assert!(!expected, "seed {seed}: no order was found:\n{}", format_history(&history));
+            }
+            Order::Unknown(limit) => panic!("seed {seed}: {limit}"),
         }
         if expected {
-            fits += 1;
+            valid_count += 1;
         } else {
-            breaks += 1;
+            invalid_count += 1;
         }
     }
-    println!("{kind}: {fits} fit, {breaks} break");
-    assert!(fits > count / 10 && breaks > count / 10, "{fits} fit, {breaks} break: that is no test");
+    println!("{kind}: {valid_count} valid, {invalid_count} invalid");
+    assert!(
+        valid_count > seed_count / 10 && invalid_count > seed_count / 10,
+        "too one-sided: {valid_count} valid, {invalid_count} invalid"
+    );
 }
 
-fn of(kind: ModelKind) -> Options {
+fn options_for(kind: ModelKind) -> Options {
     Options { kind: Some(kind), ..Options::default() }
 }
 
-/// A history's operations, one a line.
-fn told(history: &History) -> String {
+/// Lists the operations and the value table, for assertion messages.
+fn format_history(history: &History) -> String {
     let line = |op: &Op| {
         let ended = op.ended.map_or(0, |ended| ended.place);
         format!(
@@ -78,26 +85,26 @@ fn told(history: &History) -> String {
 }
 
 #[test]
-fn registers_are_judged_as_by_trying_all_orders() {
-    agrees(ModelKind::Register, &[Read, Read, Write, Cas], 30_000);
-    agrees(ModelKind::Register, &[Read, Write], 20_000);
+fn register_verdicts_match_brute_force() {
+    assert_matches_brute_force(ModelKind::Register, &[Read, Read, Write, Cas], 30_000);
+    assert_matches_brute_force(ModelKind::Register, &[Read, Write], 20_000);
 }
 
 #[test]
-fn stores_are_judged_as_by_trying_all_orders() {
-    agrees(ModelKind::Kv, &[Read, Read, Write, Append, Append], 30_000);
-    agrees(ModelKind::Kv, &[Read, Write, Append, Cas], 20_000);
+fn key_value_verdicts_match_brute_force() {
+    assert_matches_brute_force(ModelKind::Kv, &[Read, Read, Write, Append, Append], 30_000);
+    assert_matches_brute_force(ModelKind::Kv, &[Read, Write, Append, Cas], 20_000);
 }
 
 #[test]
-fn locks_are_judged_as_by_trying_all_orders() {
-    agrees(ModelKind::Mutex, &[Acquire, Release], 50_000);
+fn lock_verdicts_match_brute_force() {
+    assert_matches_brute_force(ModelKind::Mutex, &[Acquire, Release], 50_000);
 }
 
 #[test]
-fn queues_are_judged_as_by_trying_all_orders() {
-    agrees(ModelKind::Queue, &[Enqueue, Enqueue, Dequeue], 50_000);
-    agrees(ModelKind::Queue, &[Enqueue, Dequeue], 50_000);
+fn queue_verdicts_match_brute_force() {
+    assert_matches_brute_force(ModelKind::Queue, &[Enqueue, Enqueue, Dequeue], 50_000);
+    assert_matches_brute_force(ModelKind::Queue, &[Enqueue, Dequeue], 50_000);
 }
 
 #[test]
@@ -109,21 +116,21 @@ fn the_history_of_a_correct_server_is_linearizable() {
         (ModelKind::Mutex, &[Acquire, Release]),
         (ModelKind::Queue, &[Enqueue, Dequeue]),
     ];
-    for (kind, asks) in cases {
+    for (kind, functions) in cases {
         for seed in 0..4_000 {
-            let mut chance = Chance(seed ^ 0xB0A7);
+            let mut rng = Chance(seed ^ 0xB0A7);
             let shape = Shape {
-                ops: 6 + chance.below(30),
-                clients: 2 + chance.below(6),
+                ops: 6 + rng.below(30),
+                clients: 2 + rng.below(6),
                 keys: 1,
-                values: chance.below(4),
-                unknown: *chance.pick(&[0, 0, 10]),
-                asks: asks.to_vec(),
+                values: rng.below(4),
+                unknown: *rng.pick(&[0, 0, 10]),
+                asks: functions.to_vec(),
                 lies: 0,
             };
-            let history = random(&mut chance, &shape);
-            let report = judge(&history, &[Level::Linearizable], of(kind)).unwrap();
-            assert_eq!(report.verdicts[0].1, Verdict::Holds, "seed {seed}:\n{}", told(&history));
+            let history = random(&mut rng, &shape);
+            let report = judge(&history, &[Level::Linearizable], options_for(kind)).unwrap();
+            assert_eq!(report.verdicts[0].1, Verdict::Holds, "seed {seed}:\n{}", format_history(&history));
         }
     }
 }
@@ -131,39 +138,57 @@ fn the_history_of_a_correct_server_is_linearizable() {
 #[test]
 fn the_verdict_does_not_depend_on_the_number_of_threads() {
     for seed in 0..300 {
-        let asks = vec![Read, Read, Write, Cas];
-        let shape = Shape { ops: 200, clients: 6, keys: 12, values: 4, unknown: 3, asks, lies: 1 };
+        let shape = Shape {
+            ops: 200,
+            clients: 6,
+            keys: 12,
+            values: 4,
+            unknown: 3,
+            asks: vec![Read, Read, Write, Cas],
+            lies: 1,
+        };
         let history = random(&mut Chance(seed), &shape);
-        let with = |threads| judge(&history, &[Level::Linearizable], Options { threads, ..Options::default() });
-        assert_eq!(with(1), with(5), "seed {seed}");
+        let check_with = |threads| judge(&history, &[Level::Linearizable], Options { threads, ..Options::default() });
+        assert_eq!(check_with(1), check_with(5), "seed {seed}");
     }
 }
 
-/// A part that is told to have no order has none, and is small.
 #[test]
-fn the_window_of_a_history_that_breaks_breaks_by_itself() {
+fn a_counterexample_is_small_and_fails_by_itself() {
     let mut sizes = Vec::new();
     for seed in 0..2_000 {
-        let mut chance = Chance(seed ^ 0x51DE);
-        let asks = vec![Read, Read, Write];
-        let shape = Shape { ops: 60, clients: 4, keys: 1, values: chance.below(6), unknown: 5, asks, lies: 4 };
-        let history = random(&mut chance, &shape);
-        let report = judge(&history, &[Level::Linearizable], of(ModelKind::Register)).unwrap();
+        let mut rng = Chance(seed ^ 0x51DE);
+        let shape = Shape {
+            ops: 60,
+            clients: 4,
+            keys: 1,
+            values: rng.below(6),
+            unknown: 5,
+            asks: vec![Read, Read, Write],
+            lies: 4,
+        };
+        let history = random(&mut rng, &shape);
+        let report = judge(&history, &[Level::Linearizable], options_for(ModelKind::Register)).unwrap();
         let Verdict::Fails(witness) = &report.verdicts[0].1 else { continue };
-        let core = items(&history, &witness.core);
-        let outcome = linear::decide(history.values(), ModelKind::Register, &core, Limits::default());
-        assert_eq!(outcome, Outcome::Breaks, "seed {seed}: {}:\n{}", witness.sentence, told(&history));
+        let counterexample = search_items(&history, &witness.core);
+        let outcome = linear::check(history.values(), ModelKind::Register, &counterexample, Limits::default());
+        assert_eq!(
+            outcome,
+            Outcome::NotLinearizable,
+            "seed {seed}: {}:\n{}",
+            witness.sentence,
+            format_history(&history)
+        );
         assert!(!witness.sentence.is_empty() && witness.sentence.ends_with('.'), "{}", witness.sentence);
-        sizes.push(core.len());
+        sizes.push(counterexample.len());
     }
     sizes.sort_unstable();
-    assert!(sizes.len() > 200, "{} break: that is no test", sizes.len());
-    assert!(sizes[sizes.len() * 9 / 10] <= 8, "nine of ten windows have at most {}", sizes[sizes.len() * 9 / 10]);
+    assert!(sizes.len() > 200, "only {} histories fail", sizes.len());
+    assert!(sizes[sizes.len() * 9 / 10] <= 8, "the 90th percentile is {} operations", sizes[sizes.len() * 9 / 10]);
 }
 
-/// However long a history is, a few operations show why it breaks, whatever is asked in it.
 #[test]
-fn the_window_of_a_long_history_is_small() {
+fn long_histories_of_every_data_type_have_small_counterexamples() {
     let cases: [(ModelKind, &[Function], u64); 6] = [
         (ModelKind::Kv, &[Read, Read, Append], 0),
         (ModelKind::Kv, &[Read, Read, Write, Append, Append], 5),
@@ -172,70 +197,91 @@ fn the_window_of_a_long_history_is_small() {
         (ModelKind::Queue, &[Enqueue, Dequeue, Dequeue], 4),
         (ModelKind::Mutex, &[Acquire, Release], 0),
     ];
-    for (kind, asks, values) in cases {
+    for (kind, functions, values) in cases {
         let mut sizes = Vec::new();
         for seed in 0..12 {
-            let shape = Shape { ops: 600, clients: 4, keys: 1, values, unknown: 0, asks: asks.to_vec(), lies: 1 };
+            let shape = Shape { ops: 600, clients: 4, keys: 1, values, unknown: 0, asks: functions.to_vec(), lies: 1 };
             let history = random(&mut Chance(seed), &shape);
-            let report = judge(&history, &[Level::Linearizable], of(kind)).unwrap();
+            let report = judge(&history, &[Level::Linearizable], options_for(kind)).unwrap();
             let Verdict::Fails(witness) = &report.verdicts[0].1 else { continue };
-            let core = items(&history, &witness.core);
-            let outcome = linear::decide(history.values(), kind, &core, Limits::default());
-            assert_eq!(outcome, Outcome::Breaks, "{kind}, seed {seed}: {}", witness.sentence);
-            sizes.push(core.len());
+            let counterexample = search_items(&history, &witness.core);
+            let outcome = linear::check(history.values(), kind, &counterexample, Limits::default());
+            assert_eq!(outcome, Outcome::NotLinearizable, "{kind}, seed {seed}: {}", witness.sentence);
+            sizes.push(counterexample.len());
         }
         sizes.sort_unstable();
-        println!("{kind} {asks:?}: {sizes:?}");
-        assert!(sizes.len() >= 6, "{kind}: {} break: that is no test", sizes.len());
-        let most = sizes[sizes.len() * 3 / 4];
-        assert!(most <= 12, "{kind}, {asks:?}: three of four windows have at most {most}");
+        println!("{kind} {functions:?}: {sizes:?}");
+        assert!(sizes.len() >= 6, "{kind}: only {} histories fail", sizes.len());
+        let upper_quartile = sizes[sizes.len() * 3 / 4];
+        assert!(upper_quartile <= 12, "{kind}, {functions:?}: the upper quartile is {upper_quartile} operations");
     }
 }
 
-/// Random small histories: each weaker model's verdict is that of trying everything, and the stronger implies the weaker.
-fn views_agree(asks: &[Function], values: &[u64], count: u64) {
+/// Compares every level's verdict with brute force, and confirms that stronger levels imply weaker ones.
+fn assert_all_levels_match_brute_force(functions: &[Function], values: &[u64], seed_count: u64) {
     let mut tally = [[0_u64; 2]; 8];
-    for seed in 0..count {
-        let mut chance = Chance(seed ^ 0xFACADE);
+    for seed in 0..seed_count {
+        let mut rng = Chance(seed ^ 0xFACADE);
         let shape = Shape {
-            ops: 1 + chance.below(6),
-            clients: 1 + chance.below(3),
-            keys: 1 + chance.below(2),
-            values: *chance.pick(values),
-            unknown: *chance.pick(&[0, 0, 20]),
-            asks: asks.to_vec(),
-            lies: *chance.pick(&[0, 30, 60]),
+            ops: 1 + rng.below(6),
+            clients: 1 + rng.below(3),
+            keys: 1 + rng.below(2),
+            values: *rng.pick(values),
+            unknown: *rng.pick(&[0, 0, 20]),
+            asks: functions.to_vec(),
+            lies: *rng.pick(&[0, 30, 60]),
         };
-        let history = random(&mut chance, &shape);
-        let mut held: Vec<Level> = Vec::new();
+        let history = random(&mut rng, &shape);
+        let mut satisfied: Vec<Level> = Vec::new();
         for level in Level::ALL {
-            let report = judge(&history, &[level], of(ModelKind::Register)).expect("the model fits");
-            let found = match report.verdict(level).expect("it was asked for") {
+            let report = judge(&history, &[level], options_for(ModelKind::Register))
+                .expect("the model supports every operation");
+            let holds = match report.verdict(level).expect("the level was requested") {
                 Verdict::Holds => true,
                 Verdict::Fails(_) => false,
                 other => panic!("seed {seed}: {level}: {other:?}"),
             };
             let expected = match level {
-                Level::Linearizable => (0..history.keys()).all(|key| brute::linearizable(&history, Key(key))),
-                _ => views::holds(&history, level),
+                Level::Linearizable => (0..history.keys()).all(|key| brute_force::is_linearizable(&history, Key(key))),
+                _ => brute_force_weak::satisfies(&history, level),
             };
-            assert_eq!(found, expected, "seed {seed}, {level}:\n{}", told(&history));
-            let implied = held.iter().any(|stronger| stronger.implies(level));
-            assert!(found || !implied, "seed {seed}: {level} follows from {held:?}:\n{}", told(&history));
-            held.extend(found.then_some(level));
-            tally[level as usize][usize::from(found)] += 1;
+            assert_eq!(holds, expected, "seed {seed}, {level}:\n{}", format_history(&history));
+            let is_implied = satisfied.iter().any(|stronger| stronger.implies(level));
+            assert!(
+                holds || !is_implied,
+                "seed {seed}: {level} follows from {satisfied:?}:\n{}",
+                format_history(&history)
+            );
+            satisfied.extend(holds.then_some(level));
+            tally[level as usize][usize::from(holds)] += 1;
         }
     }
-    println!("of each model, how many break and hold: {tally:?}");
-    assert!(tally.iter().all(|[breaks, holds]| *breaks > count / 50 && *holds > count / 50), "{tally:?} is no test");
+    println!("invalid and valid histories per level: {tally:?}");
+    assert!(tally.as_flattened().iter().all(|&count| count > seed_count / 50), "too one-sided: {tally:?}");
 }
 
 #[test]
-fn weaker_models_are_judged_as_by_trying_everything() {
-    views_agree(&[Read, Read, Write], &[0, 2, 3], 60_000);
+fn weaker_levels_match_brute_force() {
+    assert_all_levels_match_brute_force(&[Read, Read, Write], &[0, 2, 3], 60_000);
 }
 
 #[test]
-fn weaker_models_are_judged_with_compare_and_set_as_by_trying_everything() {
-    views_agree(&[Read, Read, Write, Cas], &[0, 2, 3], 40_000);
+fn weaker_levels_match_brute_force_with_compare_and_set() {
+    assert_all_levels_match_brute_force(&[Read, Read, Write, Cas], &[0, 2, 3], 40_000);
+}
+
+#[test]
+fn a_weaker_level_reports_the_configured_step_limit_whichever_process_exceeds_it() {
+    let shape = Shape { ops: 60, clients: 4, keys: 1, values: 0, unknown: 0, asks: vec![Read, Write], lies: 0 };
+    let history = random(&mut Chance(1), &shape);
+    for steps in 0.. {
+        let options = Options { limits: Limits { steps, ..Limits::default() }, ..Options::default() };
+        let report = judge(&history, &[Level::Pram], options).unwrap();
+        let verdict = report.verdict(Level::Pram).unwrap();
+        if *verdict == Verdict::Holds {
+            assert!(steps > 10, "the history is too easy to exceed a limit");
+            break;
+        }
+        assert_eq!(*verdict, Verdict::Unknown(ExceededLimit::Steps(steps)));
+    }
 }

@@ -1,88 +1,92 @@
-//! Properties of histories that were linearizable when they were made, and shrink to the smallest that breaks one.
+//! Property tests on register histories that are linearizable by construction. Proptest shrinks any failure.
 //!
-//! Each operation takes effect at a point of its own, in the order in which they stand; it was invoked some time before
-//! and answered some time after, so others overlap it. No client has two operations under way.
+//! The operations take effect in order, at evenly spaced linearization points. Each is invoked some time before its
+//! point and returns some time after it, so it overlaps with other clients' operations.
 
 use check::history::{Datum, Event, Function, History, Key, Kind, Level, ModelKind, Recorder, Verdict, judge};
 use proptest::collection::vec;
 use proptest::prelude::*;
 use proptest::sample::select;
 
-use crate::{brute, of, told};
+use crate::{brute_force, format_history, options_for};
 
-/// How far apart the points are at which operations take effect.
-const APART: i64 = 10;
+const POINT_SPACING: i64 = 10;
 
-/// An operation, before it is known what it is told.
 #[derive(Clone, Debug)]
-struct Ask {
-    by: usize,
+struct PlannedOp {
+    client: usize,
     function: Function,
-    /// What is written, or expected and written.
+    /// A write uses the first value. A compare-and-set expects the first and writes the second.
     values: (i64, i64),
-    /// How long before its point it was invoked, and after it answered.
-    around: (i64, i64),
-    /// Whether its client hears of it.
-    heard: bool,
+    /// The time from the invocation to the linearization point, and from there to the response.
+    margins: (i64, i64),
+    has_response: bool,
 }
 
-fn asks(count: usize) -> impl Strategy<Value = Vec<Ask>> {
+fn plans(max_len: usize) -> impl Strategy<Value = Vec<PlannedOp>> {
     let function = select(vec![Function::Read, Function::Read, Function::Write, Function::Cas]);
-    let ask = (0..4_usize, function, (0..4_i64, 0..4_i64), (1..40_i64, 1..40_i64), prop::bool::weighted(0.9))
-        .prop_map(|(by, function, values, around, heard)| Ask { by, function, values, around, heard });
-    vec(ask, 1..count)
+    let op = (0..4_usize, function, (0..4_i64, 0..4_i64), (1..40_i64, 1..40_i64), prop::bool::weighted(0.9)).prop_map(
+        |(client, function, values, margins, has_response)| PlannedOp {
+            client,
+            function,
+            values,
+            margins,
+            has_response,
+        },
+    );
+    vec(op, 1..max_len)
 }
 
-/// An event of an operation on the register.
 fn event(process: &str, kind: Kind, function: Function, value: Datum) -> Event {
     Event { process: process.to_owned(), kind, function, key: Datum::Text("x".into()), value, time: None }
 }
 
-/// The events of a register that does what it is asked at each operation's point.
-fn events(asks: &[Ask]) -> Vec<Event> {
-    let mut held = Datum::Nil;
-    let mut free = [i64::MIN; 4];
-    let mut names = [0, 1, 2, 3];
-    let mut next = 4;
-    let mut all = Vec::new();
-    for (ask, nth) in asks.iter().zip(1..) {
-        let point = nth * APART;
-        let from = (point - ask.around.0).max(free[ask.by]);
-        let mut to = point + ask.around.1;
-        let later = asks.iter().zip(1..).filter(|(other, at)| *at > nth && other.by == ask.by);
-        if let Some((_, at)) = later.min_by_key(|(_, at)| *at) {
-            to = to.min(at * APART - 1);
+/// Runs the plan on a correct register, and returns the events in time order.
+fn execute(plan: &[PlannedOp]) -> Vec<Event> {
+    let mut stored = Datum::Nil;
+    let mut idle_from = [i64::MIN; 4];
+    let mut processes = [0, 1, 2, 3];
+    let mut next_process = 4;
+    let mut timed_events = Vec::new();
+    for (op, ordinal) in plan.iter().zip(1..) {
+        let point = ordinal * POINT_SPACING;
+        let invoked_at = (point - op.margins.0).max(idle_from[op.client]);
+        let mut returned_at = point + op.margins.1;
+        let later =
+            plan.iter().zip(1..).filter(|(other, other_ordinal)| *other_ordinal > ordinal && other.client == op.client);
+        if let Some((_, other_ordinal)) = later.min_by_key(|(_, other_ordinal)| *other_ordinal) {
+            returned_at = returned_at.min(other_ordinal * POINT_SPACING - 1);
         }
-        free[ask.by] = to;
+        idle_from[op.client] = returned_at;
         let number = Datum::Int;
-        let (asked, told) = match ask.function {
+        let (argument, result) = match op.function {
             Function::Write => {
-                held = number(ask.values.0);
-                (held.clone(), held.clone())
+                stored = number(op.values.0);
+                (stored.clone(), stored.clone())
             }
             Function::Cas => {
-                let fits = held == number(ask.values.0);
-                if fits {
-                    held = number(ask.values.1);
+                let is_match = stored == number(op.values.0);
+                if is_match {
+                    stored = number(op.values.1);
                 }
-                (Datum::List(vec![number(ask.values.0), number(ask.values.1)]), Datum::Bool(fits))
+                (Datum::List(vec![number(op.values.0), number(op.values.1)]), Datum::Bool(is_match))
             }
-            _ => (Datum::Nil, held.clone()),
+            _ => (Datum::Nil, stored.clone()),
         };
-        let process = format!("C{}", names[ask.by]);
-        all.push((from, event(&process, Kind::Invoke, ask.function, asked)));
-        if ask.heard {
-            all.push((to, event(&process, Kind::Ok, ask.function, told)));
+        let process = format!("C{}", processes[op.client]);
+        timed_events.push((invoked_at, event(&process, Kind::Invoke, op.function, argument)));
+        if op.has_response {
+            timed_events.push((returned_at, event(&process, Kind::Ok, op.function, result)));
         } else {
-            names[ask.by] = next;
-            next += 1;
+            processes[op.client] = next_process;
+            next_process += 1;
         }
     }
-    all.sort_by_key(|(at, _)| *at);
-    all.into_iter().map(|(_, event)| event).collect()
+    timed_events.sort_by_key(|(time, _)| *time);
+    timed_events.into_iter().map(|(_, event)| event).collect()
 }
 
-fn recorded(events: &[Event]) -> History {
+fn record(events: &[Event]) -> History {
     let mut recorder = Recorder::new();
     for (event, line) in events.iter().zip(1..) {
         recorder.take(line, event.clone()).expect("a client does one thing at a time");
@@ -90,55 +94,57 @@ fn recorded(events: &[Event]) -> History {
     recorder.finish()
 }
 
-fn holds(history: &History) -> bool {
-    let report = judge(history, &[Level::Linearizable], of(ModelKind::Register)).expect("the model fits");
-    match report.verdict(Level::Linearizable).expect("it was asked for") {
+fn is_linearizable(history: &History) -> bool {
+    let report = judge(history, &[Level::Linearizable], options_for(ModelKind::Register))
+        .expect("the model supports every operation");
+    match report.verdict(Level::Linearizable).expect("the level was requested") {
         Verdict::Holds => true,
         Verdict::Fails(_) => false,
         other => panic!("{other:?}"),
     }
 }
 
-/// The same history on a register that held 0 at first: wherever there was nothing is 0, and the other way round.
-fn from_zero(events: &[Event]) -> History {
-    fn other(datum: &Datum) -> Datum {
+/// Records the equivalent history on a register whose initial value is 0.
+fn record_with_nil_and_zero_swapped(events: &[Event]) -> History {
+    fn swap(datum: &Datum) -> Datum {
         match datum {
             Datum::Nil => Datum::Int(0),
             Datum::Int(0) => Datum::Nil,
-            Datum::List(pair) => Datum::List(pair.iter().map(other).collect()),
+            Datum::List(pair) => Datum::List(pair.iter().map(swap).collect()),
             same => same.clone(),
         }
     }
     let mut recorder = Recorder::new();
     for (event, line) in events.iter().zip(1..) {
-        let says = event.kind == Kind::Invoke || event.function == Function::Read;
-        let value = if says { other(&event.value) } else { Datum::Nil };
+        let has_value = event.kind == Kind::Invoke || event.function == Function::Read;
+        let value = if has_value { swap(&event.value) } else { Datum::Nil };
         let value = if matches!(event.value, Datum::Bool(_)) { event.value.clone() } else { value };
         recorder.take(line, Event { value, ..event.clone() }).expect("a client does one thing at a time");
     }
-    recorder.start(None, &Datum::Int(0)).expect("a register can hold 0");
+    recorder.set_initial_value(None, &Datum::Int(0)).expect("a register can hold 0");
     recorder.finish()
 }
 
-/// The verdict on every model.
+/// Returns whether each level holds.
 fn verdicts(history: &History) -> Vec<bool> {
-    let report = judge(history, &Level::ALL, of(ModelKind::Register)).expect("the model fits");
+    let report =
+        judge(history, &Level::ALL, options_for(ModelKind::Register)).expect("the model supports every operation");
     report.verdicts.iter().map(|(_, verdict)| *verdict == Verdict::Holds).collect()
 }
 
 /// 2,000 cases, or `PROPTEST_CASES`.
 fn config() -> ProptestConfig {
-    let usual = ProptestConfig { failure_persistence: None, ..ProptestConfig::default() };
-    let cases = if std::env::var_os("PROPTEST_CASES").is_some() { usual.cases } else { 2_000 };
-    ProptestConfig { cases, ..usual }
+    let defaults = ProptestConfig { failure_persistence: None, ..ProptestConfig::default() };
+    let cases = if std::env::var_os("PROPTEST_CASES").is_some() { defaults.cases } else { 2_000 };
+    ProptestConfig { cases, ..defaults }
 }
 
-/// A write of 0 has to stand before the write of 3 that nobody heard of, though 3 is there already.
+/// The write of 0 must be linearized before the pending write of 3, although the register already holds 3.
 #[test]
-fn a_write_of_unknown_outcome_may_hide_another_and_leave_what_is_there() {
+fn a_pending_write_may_hide_another_without_changing_the_state() {
     let number = Datum::Int;
     let swap = || Datum::List(vec![number(3), number(1)]);
-    let history = recorded(&[
+    let history = record(&[
         event("a", Kind::Invoke, Function::Write, number(3)),
         event("a", Kind::Ok, Function::Write, number(3)),
         event("b", Kind::Invoke, Function::Write, number(0)),
@@ -149,45 +155,55 @@ fn a_write_of_unknown_outcome_may_hide_another_and_leave_what_is_there() {
         event("a", Kind::Invoke, Function::Read, Datum::Nil),
         event("a", Kind::Ok, Function::Read, number(1)),
     ]);
-    assert!(brute::linearizable(&history, Key(0)));
-    assert!(holds(&history));
+    assert!(brute_force::is_linearizable(&history, Key(0)));
+    assert!(is_linearizable(&history));
 }
 
 proptest! {
     #![proptest_config(config())]
 
     #[test]
-    fn what_took_effect_at_points_in_order_is_linearizable(asks in asks(40)) {
-        let history = recorded(&events(&asks));
-        prop_assert!(holds(&history), "{}", told(&history));
+    fn a_history_with_linearization_points_is_linearizable(plan in plans(40)) {
+        let history = record(&execute(&plan));
+        prop_assert!(is_linearizable(&history), "{}", format_history(&history));
     }
 
     #[test]
-    fn with_one_answer_changed_the_verdict_is_that_of_trying_all_orders(asks in asks(8), which in any::<prop::sample::Index>(), to in 0..5_i64) {
-        let mut events = events(&asks);
-        let answers: Vec<usize> = (0..events.len()).filter(|&at| events[at].kind == Kind::Ok).collect();
-        if answers.is_empty() {
+    fn a_history_with_one_changed_response_matches_brute_force(
+        plan in plans(8),
+        choice in any::<prop::sample::Index>(),
+        new_value in 0..5_i64,
+    ) {
+        let mut events = execute(&plan);
+        let responses: Vec<usize> = (0..events.len()).filter(|&index| events[index].kind == Kind::Ok).collect();
+        if responses.is_empty() {
             return Ok(());
         }
-        let changed = &mut events[answers[which.index(answers.len())]];
+        let changed = &mut events[responses[choice.index(responses.len())]];
         match changed.function {
-            Function::Read => changed.value = Datum::Int(to),
-            Function::Cas => changed.value = Datum::Bool(to > 2),
+            Function::Read => changed.value = Datum::Int(new_value),
+            Function::Cas => changed.value = Datum::Bool(new_value > 2),
             _ => {}
         }
-        let history = recorded(&events);
-        prop_assert_eq!(holds(&history), brute::linearizable(&history, Key(0)), "{}", told(&history));
+        let history = record(&events);
+        let expected = brute_force::is_linearizable(&history, Key(0));
+        prop_assert_eq!(is_linearizable(&history), expected, "{}", format_history(&history));
     }
 
     #[test]
-    fn what_was_there_at_first_counts_for_every_model(asks in asks(8), which in any::<prop::sample::Index>(), to in 0..5_i64) {
-        let mut events = events(&asks);
-        let reads: Vec<usize> =
-            (0..events.len()).filter(|&at| events[at].kind == Kind::Ok && events[at].function == Function::Read).collect();
+    fn every_level_respects_the_initial_value(
+        plan in plans(8),
+        choice in any::<prop::sample::Index>(),
+        new_value in 0..5_i64,
+    ) {
+        let mut events = execute(&plan);
+        let is_read_response = |event: &Event| event.kind == Kind::Ok && event.function == Function::Read;
+        let reads: Vec<usize> = (0..events.len()).filter(|&index| is_read_response(&events[index])).collect();
         if !reads.is_empty() {
-            events[reads[which.index(reads.len())]].value = Datum::Int(to);
+            events[reads[choice.index(reads.len())]].value = Datum::Int(new_value);
         }
-        let (nothing, zero) = (recorded(&events), from_zero(&events));
-        prop_assert_eq!(verdicts(&nothing), verdicts(&zero), "{}", told(&zero));
+        let from_nil = record(&events);
+        let from_zero = record_with_nil_and_zero_swapped(&events);
+        prop_assert_eq!(verdicts(&from_nil), verdicts(&from_zero), "{}", format_history(&from_zero));
     }
 }

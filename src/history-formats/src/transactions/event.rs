@@ -1,67 +1,81 @@
-//! What an event says in a history of transactions, whatever format it is written in.
+//! Interprets raw fields as the event of a transaction, whichever format they came from.
 
 use check::history::{Datum, Kind};
-use check::transactions::{Event, Request};
+use check::transactions::{Event, MicroOp};
 
-use crate::event::{APART, Fields, function, is_transaction, kind, names_transaction, process};
-use crate::form::{datum, name};
+use crate::event::{
+    MIXED_HISTORY_HINT, is_transaction, is_transaction_function, parse_function, parse_process, parse_type,
+};
+use crate::fields::Fields;
+use crate::literal::{bare_name, parse_datum};
 
-const EXPECTED: &str = r#"expected something like {"process": 0, "type": "invoke", "f": "txn", "value": [["r", "x", null], ["w", "y", 1]]}"#;
+const EXAMPLE_HINT: &str = r#"expected something like {"process": 0, "type": "invoke", "f": "txn", "value": [["r", "x", null], ["w", "y", 1]]}"#;
 
-/// The event, if it is a client's. `is_open` says whether a process has a transaction to end.
-pub(crate) fn read(fields: &Fields<'_>, is_open: impl Fn(&str) -> bool) -> Result<Option<Event>, String> {
-    let kind = fields.kind.map(|form| kind(name(form)));
+/// Returns `None` for anything that isn't a client event. `is_open` reports whether a process has an open transaction.
+pub(crate) fn parse_transaction_event(
+    fields: &Fields<'_>,
+    is_open: impl Fn(&str) -> bool,
+) -> Result<Option<Event>, String> {
+    let kind = fields.kind.map(|form| parse_type(bare_name(form)));
     if fields.process.is_none() && fields.function.is_none() && !matches!(kind, Some(Ok(_))) {
         return Ok(None);
     }
-    let asked = fields.function.map(name);
-    let is_whole = is_transaction(fields);
-    let may_be_end = asked.is_none_or(|word| names_transaction(word) || function(word).is_ok());
-    let process = match fields.process.map(|form| process(Some(form), is_whole || may_be_end)).transpose()? {
-        Some(None) => return Ok(None),
-        named => named.flatten(),
+    let function = fields.function.map(bare_name);
+    let is_explicit_transaction = is_transaction(fields);
+    let may_be_completion = function.is_none_or(|word| is_transaction_function(word) || parse_function(word).is_ok());
+    let process = match fields.process {
+        None => None,
+        Some(form) => {
+            let Some(client) = parse_process(Some(form), is_explicit_transaction || may_be_completion)? else {
+                return Ok(None);
+            };
+            Some(client)
+        }
     };
-    let kind = kind.ok_or_else(|| format!("has no `type`: {EXPECTED}"))??;
-    let is_end = kind != Kind::Invoke && may_be_end && process.as_deref().is_some_and(is_open);
-    if !is_whole && !is_end && asked.is_some() {
-        // A remark of a client is no operation.
-        let is_remark = kind == Kind::Info;
-        return if is_remark { Ok(None) } else { Err(format!("is no transaction, unlike those before it; {APART}")) };
+    let kind = kind.ok_or_else(|| format!("has no `type`: {EXAMPLE_HINT}"))??;
+    let is_completion = kind != Kind::Invoke && may_be_completion && process.as_deref().is_some_and(is_open);
+    if !is_explicit_transaction && !is_completion && function.is_some() {
+        // An `info` that completes nothing is a log message.
+        if kind == Kind::Info {
+            return Ok(None);
+        }
+        return Err(format!("is not a transaction, unlike those before it; {MIXED_HISTORY_HINT}"));
     }
-    if let Some(misspelt) = fields.misspelt() {
-        return Err(misspelt);
-    }
-    // What comes with `fail` and `info` is no answer, and may be anything.
-    let requests = match fields.value {
-        Some(form) if kind == Kind::Ok || !is_end => requests(datum(form)?)?,
+    fields.check_spelling()?;
+    // When `fail` or `info` completes an open transaction, its value can be anything.
+    let micro_ops = match fields.value {
+        Some(form) if kind == Kind::Ok || !is_completion => parse_micro_ops(parse_datum(form)?)?,
         _ => None,
     };
-    Ok(Some(Event { process, kind, requests }))
+    Ok(Some(Event { process, kind, micro_ops }))
 }
 
-fn requests(value: Datum) -> Result<Option<Vec<Request>>, String> {
+fn parse_micro_ops(value: Datum) -> Result<Option<Vec<MicroOp>>, String> {
     match value {
         Datum::Nil => Ok(None),
-        Datum::List(all) => {
-            all.into_iter().zip(1..).map(|(one, nth)| request(one, nth)).collect::<Result<_, _>>().map(Some)
-        }
-        other => Err(format!("has the value {other}, which is no list of operations; {EXPECTED}")),
+        Datum::List(operations) => operations
+            .into_iter()
+            .zip(1..)
+            .map(|(operation, ordinal)| parse_micro_op(operation, ordinal))
+            .collect::<Result<_, _>>()
+            .map(Some),
+        other => Err(format!("has the value {other}, which is not a list of operations; {EXAMPLE_HINT}")),
     }
 }
 
-fn request(operation: Datum, nth: u32) -> Result<Request, String> {
-    let malformed = || format!("operation {nth} of this transaction is not [function key value]; {EXPECTED}");
+fn parse_micro_op(operation: Datum, ordinal: u32) -> Result<MicroOp, String> {
+    let malformed = || format!("operation {ordinal} of this transaction is not [function key value]; {EXAMPLE_HINT}");
     let Datum::List(parts) = operation else { return Err(malformed()) };
     let mut parts = parts.into_iter();
     let (Some(Datum::Text(word)), Some(key), value, None) = (parts.next(), parts.next(), parts.next(), parts.next())
     else {
         return Err(malformed());
     };
-    match (name(word.as_bytes()).to_ascii_lowercase().as_slice(), value) {
-        (b"r" | b"read", found) => Ok(Request::Read(key, found.unwrap_or(Datum::Nil))),
-        (b"w" | b"write", Some(value)) => Ok(Request::Write(key, value)),
-        (b"append", Some(value)) => Ok(Request::Append(key, value)),
+    match (bare_name(word.as_bytes()).to_ascii_lowercase().as_slice(), value) {
+        (b"r" | b"read", result) => Ok(MicroOp::Read(key, result.unwrap_or(Datum::Nil))),
+        (b"w" | b"write", Some(value)) => Ok(MicroOp::Write(key, value)),
+        (b"append", Some(value)) => Ok(MicroOp::Append(key, value)),
         (_, None) => Err(malformed()),
-        _ => Err(format!("operation {nth} of this transaction is {word:?}; expected r, w or append")),
+        _ => Err(format!("operation {ordinal} of this transaction is {word:?}; expected r, w or append")),
     }
 }

@@ -1,26 +1,28 @@
-//! The isolation levels that people ask for by name, including those that are not judged themselves.
+//! The isolation levels that users can request, including those whose verdict is derived from the four checked ones.
 //!
 //! The names and their order are those of <https://jepsen.io/consistency/models> and of Elle.
 
 use check::transactions::Level::{self, ReadCommitted, Serializable, SnapshotIsolation, StrictSerializable};
 use check::transactions::{AnomalyKind, Report, Verdict};
 
-/// A level, placed between two that are judged.
+use crate::words::capitalize;
+
+/// An isolation level, bracketed by two that the checker decides directly.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct NamedLevel {
-    /// Its name on the command line and in JSON.
+    /// The name on the command line and in JSON.
     pub word: &'static str,
-    /// The strongest judged level that it implies, if there is one.
+    /// The strongest checked level that it implies, if there is one.
     implies: Option<Level>,
-    /// The weakest judged level that implies it.
+    /// The weakest checked level that implies it.
     pub implied_by: Level,
 }
 
-const fn between(word: &'static str, implies: Option<Level>, implied_by: Level) -> NamedLevel {
-    NamedLevel { word, implies, implied_by }
+const fn between(level_name: &'static str, implies: Option<Level>, implied_by: Level) -> NamedLevel {
+    NamedLevel { word: level_name, implies, implied_by }
 }
 
-const OTHERS: [NamedLevel; 20] = [
+const DERIVED_LEVELS: [NamedLevel; 20] = [
     between("read-uncommitted", None, ReadCommitted),
     between("cursor-stability", Some(ReadCommitted), SnapshotIsolation),
     between("monotonic-view", Some(ReadCommitted), SnapshotIsolation),
@@ -65,44 +67,43 @@ impl From<Level> for NamedLevel {
 }
 
 impl NamedLevel {
-    /// Every level that has a name, those that are judged first.
+    /// Lists the directly checked levels first.
     pub fn all() -> impl Iterator<Item = Self> + Clone {
-        Level::ALL.map(Self::from).into_iter().chain(OTHERS)
+        Level::ALL.map(Self::from).into_iter().chain(DERIVED_LEVELS)
     }
 
-    /// The level of this name, which is in lower case and has hyphens.
-    pub fn find(word: &str) -> Option<Self> {
-        let word = SYNONYMS.iter().find(|(synonym, _)| *synonym == word).map_or(word, |(_, usual)| usual);
-        Self::all().find(|level| level.word == word)
+    /// Looks up a kebab-case name or synonym.
+    pub fn find(name: &str) -> Option<Self> {
+        let name = SYNONYMS.iter().find(|(synonym, _)| *synonym == name).map_or(name, |(_, canonical)| canonical);
+        Self::all().find(|level| level.word == name)
     }
 
-    /// Whether a report has a verdict of its own for it.
     pub fn is_judged(self) -> bool {
         self.word == self.implied_by.word()
     }
 
-    /// What follows for it from a report that goes up to `implied_by`. `None` if nothing does.
+    /// Derives the verdict from a report that covers `implied_by`. Returns `None` if the report implies neither result.
     pub fn verdict(self, report: &Report) -> Option<Verdict> {
         // Every level forbids these two.
-        let is_broken = report.anomalies.iter().any(|anomaly| {
+        let is_violated = report.anomalies.iter().any(|anomaly| {
             matches!(anomaly.kind, AnomalyKind::DirtyWrite | AnomalyKind::DuplicateElement)
                 || Some(anomaly.kind.rules_out()) <= self.implies
         });
-        if is_broken {
+        if is_violated {
             Some(Verdict::Fails)
         } else {
-            Some(report.verdict(self.implied_by)).filter(|&of| of != Verdict::Fails)
+            Some(report.verdict(self.implied_by)).filter(|&verdict| verdict != Verdict::Fails)
         }
     }
 
-    /// How the verdict on a level that is not judged itself came about.
-    pub fn sentence(self, report: &Report) -> String {
-        let (name, stronger) = (self.word.replace('-', " "), self.implied_by.noun());
-        let name = super::report::capitalized(&name);
+    /// Explains how the verdict was derived.
+    pub fn explain_verdict(self, report: &Report) -> String {
+        let name = capitalize(&self.word.replace('-', " "));
+        let stronger = self.implied_by.noun();
         let reason = match self.verdict(report) {
             _ if self.implies == Some(self.implied_by) => {
                 return format!(
-                    "{name} is judged as {stronger}, which is Adya's definition without predicate reads. \
+                    "{name} is checked as {stronger}, which is Adya's definition without predicate reads. \
                      PostgreSQL's level of that name is `snapshot-isolation`."
                 );
             }

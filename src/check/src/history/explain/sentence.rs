@@ -1,264 +1,339 @@
-//! One sentence that says why.
-//!
-//! It is about the operation with whose return the order was lost, and names the operations that leave it no place.
+//! Explains a violation in one sentence, which names the failing operation and those that it contradicts.
 
-use super::core::{self, is_append, looked_for};
-use super::told::Teller;
+use super::describe::Describer;
+use super::minimize::failing_item;
 use crate::history::level::Level;
-use crate::history::model::text_of;
-use crate::history::op::{Answer, Call, End, Item, Value};
-use crate::history::weak::{How, Why};
+use crate::history::model::as_text;
+use crate::history::op::{Answer, Call, End, SearchItem, Value};
+use crate::history::weak::{Violation, ViolationKind};
 
-/// Why a core has no order. `all` are the operations that it is part of. With `any_start`, something may have been there
-/// before it.
-pub(crate) fn of_core(teller: &Teller<'_>, all: &[Item], any_start: bool) -> String {
-    let Some(last) = core::last(teller.core) else {
-        return "No order of all operations explains the answers.".to_owned();
+/// Explains the describer's counterexample, which is a subset of `key_items`. If it `starts_midway`, the key may
+/// already have held a value.
+pub(crate) fn explain_counterexample(
+    describer: &Describer<'_>,
+    key_items: &[SearchItem],
+    starts_midway: bool,
+) -> String {
+    let Some(failing) = failing_item(describer.counterexample) else {
+        return "No order of all operations explains the results.".to_owned();
     };
-    let why = match (last.call, last.answer) {
-        (Call::Read, Some(Answer::Found(value))) => found(teller, all, last, value, any_start),
-        (Call::Cas { from, .. }, Some(Answer::Swapped(true))) => found(teller, all, last, from, any_start),
-        (Call::Acquire, _) => acquired(teller, last),
-        (Call::Release, _) => released(teller, last),
-        (Call::Dequeue, Some(Answer::Found(value))) => dequeued(teller, all, last, value),
+    let sentence = match (failing.call, failing.response) {
+        (Call::Read, Some(Answer::Found(value))) => {
+            explain_observation(describer, key_items, failing, value, starts_midway)
+        }
+        (Call::Cas { from, .. }, Some(Answer::Swapped(true))) => {
+            explain_observation(describer, key_items, failing, from, starts_midway)
+        }
+        (Call::Acquire, _) => explain_acquire(describer, failing),
+        (Call::Release, _) => explain_release(describer, failing),
+        (Call::Dequeue, Some(Answer::Found(value))) => explain_dequeue(describer, key_items, failing, value),
         _ => None,
     };
-    why.unwrap_or_else(|| whatever(teller, last))
+    sentence.unwrap_or_else(|| explain_generically(describer, failing))
 }
 
-/// When nothing shorter is true.
-fn whatever(teller: &Teller<'_>, last: &Item) -> String {
-    let known = teller.core.iter().filter(|item| item.is_known()).count();
-    let others = known.saturating_sub(1);
-    let deed = teller.deed(last.op);
-    match others {
-        0 if !teller.history.ground(teller.op(last.op).key).first.is_empty() => {
-            format!("{deed}, which does not go with what was there from the start.")
+/// The fallback if no specific pattern applies.
+fn explain_generically(describer: &Describer<'_>, failing: &SearchItem) -> String {
+    let completed_count = describer.counterexample.iter().filter(|item| item.has_response()).count();
+    let other_count = completed_count.saturating_sub(1);
+    let clause = describer.clause(failing.op_index);
+    match other_count {
+        0 if !describer.history.key_context(describer.op(failing.op_index).key).initial_ops.is_empty() => {
+            format!("{clause}, which contradicts the initial state.")
         }
-        0 => format!("{deed}, which can't be."),
+        0 => format!("{clause}, which is impossible."),
         1 => {
-            let other = teller.core.iter().find(|item| item.is_known() && item.op != last.op);
-            let other = other.map_or_else(String::new, |other| teller.deed(other.op));
-            format!("{deed} and {other}, and no order of the two explains both.")
+            let other =
+                describer.counterexample.iter().find(|item| item.has_response() && item.op_index != failing.op_index);
+            let other = other.map_or_else(String::new, |other| describer.clause(other.op_index));
+            format!("{clause} and {other}, and no order of the two explains both.")
         }
         _ => format!(
-            "{deed}, and no order of that and the {others} other operations in the window explains all answers."
+            "{clause}, and no order of that and the {other_count} other operations in the window explains all results."
         ),
     }
 }
 
-/// What leaves `value`, as text or as a whole.
-fn makes(item: &Item, value: Value) -> bool {
+fn written_value(item: &SearchItem) -> Option<Value> {
     match item.call {
-        Call::Write(made) | Call::Cas { to: made, .. } => made == value && item.changes(),
-        _ => false,
+        Call::Write(value) | Call::Cas { to: value, .. } if item.may_mutate() => Some(value),
+        _ => None,
     }
 }
 
-/// What shows that `value` was there.
-fn shows(item: &Item, value: Value) -> bool {
-    makes(item, value) || matches!((item.call, item.answer), (Call::Read, Some(Answer::Found(found))) if found == value)
+fn writes(item: &SearchItem, value: Value) -> bool {
+    written_value(item) == Some(value)
 }
 
-/// A read or a compare-and-set found what it can't have.
-fn found(teller: &Teller<'_>, all: &[Item], last: &Item, value: Value, any_start: bool) -> Option<String> {
-    let deed = teller.deed(last.op);
-    let core = teller.core;
-    if let [one, other] = core {
-        let other = if one.op == last.op { other } else { one };
-        if let Some(why) = grown(teller, all, last, other) {
-            return Some(why);
+fn writes_or_reads(item: &SearchItem, value: Value) -> bool {
+    writes(item, value) || item.returned_value() == Some(value)
+}
+
+/// Explains why a read or a compare-and-set can't have found `value`.
+fn explain_observation(
+    describer: &Describer<'_>,
+    key_items: &[SearchItem],
+    failing: &SearchItem,
+    value: Value,
+    starts_midway: bool,
+) -> Option<String> {
+    let counterexample = describer.counterexample;
+    if let [first, second] = counterexample {
+        let other = if first.op_index == failing.op_index { second } else { first };
+        if let Some(sentence) = explain_missing_text(describer, key_items, failing, other) {
+            return Some(sentence);
         }
     }
-    if core.iter().any(is_append) {
+    if counterexample.iter().any(SearchItem::is_append) {
         return None;
     }
-    let appended = all.iter().any(is_append);
-    let writers: Vec<&Item> = core.iter().filter(|item| item.op != last.op && makes(item, value)).collect();
-    let first = teller.history.first(teller.op(last.op).key);
-    if writers.is_empty() && value == Value::NIL && value != first && !any_start {
-        return Some(format!("{deed}, but {} was there from the start.", teller.value(first)));
-    }
-    if writers.is_empty() && value != first && !any_start {
-        let would = |call| matches!(call, Call::Write(made) | Call::Cas { to: made, .. } if made == value);
-        if let Some(failed) = failed(teller, last, &would) {
-            return Some(format!("{deed} although {failed} was reported as failed."));
-        }
-        let later = all.iter().find(|item| makes(item, value) && item.invoked > last.due);
-        return Some(match later {
-            _ if appended => format!("{deed}, which no writes and appends before it can have left."),
-            Some(later) => format!("{deed} before {} began.", teller.act(later.op)),
-            None => format!("{deed}, which nobody had written."),
-        });
-    }
-    // Something else was there in between: it came after the value had been there, and was over before the end.
-    let was = |item: &&Item| shows(item, value) && item.op != last.op;
-    let came_after = |other: &&Item| {
-        value == first
-            || (any_start && writers.is_empty())
-            || core.iter().filter(was).any(|early| early.due < other.invoked)
-    };
-    let made = |item: &Item| match (item.call, item.answer) {
-        (Call::Write(made) | Call::Cas { to: made, .. }, _) if item.changes() => Some(made),
+    let writer_count =
+        counterexample.iter().filter(|item| item.op_index != failing.op_index && writes(item, value)).count();
+    let initial = describer.initial_value(failing.op_index);
+    let is_start_value = value == initial || (starts_midway && writer_count == 0);
+    match writer_count {
+        0 if !is_start_value => Some(explain_unwritten_value(describer, key_items, failing, value)),
+        0 | 1 => explain_stale_value(describer, failing, value, is_start_value)
+            .or_else(|| explain_rival_cas(describer, failing)),
+        // With several writers, no single operation rules the value out.
         _ => None,
+    }
+}
+
+fn explain_unwritten_value(
+    describer: &Describer<'_>,
+    key_items: &[SearchItem],
+    failing: &SearchItem,
+    value: Value,
+) -> String {
+    let clause = describer.clause(failing.op_index);
+    if value == Value::NIL {
+        let initial = describer.value(describer.initial_value(failing.op_index));
+        return format!("{clause}, but the initial value was {initial}.");
+    }
+    let writes_value = |call| matches!(call, Call::Write(to) | Call::Cas { to, .. } if to == value);
+    if let Some(failed) = describe_failed_writer(describer, failing, &writes_value) {
+        return format!("{clause} although {failed} was reported as failed.");
+    }
+    if key_items.iter().any(SearchItem::is_append) {
+        return format!("{clause}, which no earlier writes and appends can have produced.");
+    }
+    match key_items.iter().find(|item| writes(item, value) && item.invoked > failing.deadline) {
+        Some(later) => format!("{clause} before {} began.", describer.noun_phrase(later.op_index)),
+        None => format!("{clause}, which nobody had written."),
+    }
+}
+
+/// Looks for a newer value that was written or read before the failing operation began.
+///
+/// If `value` was already stored when the counterexample starts, every other value is newer.
+fn explain_stale_value(
+    describer: &Describer<'_>,
+    failing: &SearchItem,
+    value: Value,
+    is_start_value: bool,
+) -> Option<String> {
+    let clause = describer.clause(failing.op_index);
+    let items = || describer.counterexample.iter();
+    let earlier_items = || items().filter(|item| item.deadline < failing.invoked);
+    let is_newer = |other: &SearchItem| {
+        is_start_value
+            || items().any(|item| {
+                item.op_index != failing.op_index && writes_or_reads(item, value) && item.deadline < other.invoked
+            })
     };
-    let one_writer = writers.len() <= 1;
-    let over = |item: &&Item| item.is_known() && item.due < last.invoked && item.op != last.op;
-    // C1 wrote 4 after 3 had been there, and that had returned.
-    let stale = core.iter().filter(over).filter(|item| made(item).is_some_and(|made| made != value)).find(came_after);
-    if let (Some(stale), true) = (stale, one_writer) {
-        return Some(format!("{deed} after {} had returned.", teller.act(stale.op)));
+
+    let overwrite =
+        earlier_items().find(|item| written_value(item).is_some_and(|written| written != value) && is_newer(item));
+    if let Some(overwrite) = overwrite {
+        return Some(format!("{clause} after {} had returned.", describer.noun_phrase(overwrite.op_index)));
     }
-    // C3 had read 4 by then, which was there after 3.
-    let reader = core.iter().filter(over).find(|item| match (item.call, item.answer) {
-        (Call::Read, Some(Answer::Found(other))) if other != value => {
-            let late = core.iter().filter(|item| shows(item, other)).any(|item| came_after(&item));
-            late && one_writer
-        }
-        _ => false,
-    });
-    if let Some(reader) = reader {
-        // Of two values somebody has to say which is the newer one; whatever is there is newer than nothing.
-        let newer = if value == first { "" } else { ", the newer value" };
-        return Some(format!("{deed} after {}{newer}.", teller.deed(reader.op)));
-    }
-    // Two compare-and-sets took the same value away.
-    let taken = core.iter().find(|item| {
-        item.op != last.op
-            && matches!(item.call, Call::Cas { from, .. } if from == value)
-            && item.answer == Some(Answer::Swapped(true))
-    });
-    taken.filter(|_| one_writer && matches!(last.call, Call::Cas { .. })).map(|taken| {
-        format!(
-            "{deed} although {} had been set to something else: {} as well.",
-            teller.value(value),
-            teller.deed(taken.op)
-        )
-    })
+
+    let is_newer_value = |other| other != value && items().any(|item| writes_or_reads(item, other) && is_newer(item));
+    let reader = earlier_items().find(|item| item.returned_value().is_some_and(is_newer_value))?;
+    // Any value is obviously newer than the initial one, so that needs no mention.
+    let remark = if value == describer.initial_value(failing.op_index) { "" } else { ", the newer value" };
+    Some(format!("{clause} after {}{remark}.", describer.clause(reader.op_index)))
 }
 
-/// Something that would have left what `last` found, had it not been reported as failed.
-fn failed(teller: &Teller<'_>, last: &Item, leaves: &dyn Fn(Call) -> bool) -> Option<String> {
-    let key = teller.op(last.op).key;
-    let before = teller.history.ops().iter().zip(0..).take_while(|(op, _)| op.invoked.place < last.due);
-    let mut failed = before.filter(|(op, _)| op.end == End::Failed && op.key == key && leaves(op.call));
-    failed.next().map(|(_, op)| teller.act(op))
+/// Looks for another compare-and-set that replaced the same value as the failing one.
+fn explain_rival_cas(describer: &Describer<'_>, failing: &SearchItem) -> Option<String> {
+    let Call::Cas { from: expected, .. } = failing.call else { return None };
+    let rival = describer.counterexample.iter().find(|item| {
+        item.op_index != failing.op_index
+            && matches!(item.call, Call::Cas { from, .. } if from == expected)
+            && item.response == Some(Answer::Swapped(true))
+    })?;
+    Some(format!(
+        "{} although {} had been set to something else: {} as well.",
+        describer.clause(failing.op_index),
+        describer.value(expected),
+        describer.clause(rival.op_index)
+    ))
 }
 
-/// An append, or a read where something is appended, that is not in what was found later.
-fn grown(teller: &Teller<'_>, all: &[Item], last: &Item, other: &Item) -> Option<String> {
-    let text = |value| text_of(teller.history.value(value));
-    let whole = text(looked_for(last)?)?;
-    let deed = teller.deed(last.op);
-    match (other.call, other.answer) {
-        (Call::Append(part), Some(_)) if !whole.contains(&*text(part)?) => {
-            let lacks = if whole.is_empty() { String::new() } else { format!(", which lacks {},", teller.value(part)) };
-            Some(format!("{deed}{lacks} after {} had returned.", teller.act(other.op)))
+/// Describes an operation that would have produced the observed value, but was reported as failed.
+fn describe_failed_writer(
+    describer: &Describer<'_>,
+    failing: &SearchItem,
+    writes_value: &dyn Fn(Call) -> bool,
+) -> Option<String> {
+    let key = describer.op(failing.op_index).key;
+    let before = describer.history.ops().iter().zip(0..).take_while(|(op, _)| op.invoked.place < failing.deadline);
+    let mut failed = before.filter(|(op, _)| op.end == End::Failed && op.key == key && writes_value(op.call));
+    failed.next().map(|(_, op)| describer.noun_phrase(op))
+}
+
+/// Explains why the observed string should have included the text that `other` appended or read.
+fn explain_missing_text(
+    describer: &Describer<'_>,
+    key_items: &[SearchItem],
+    failing: &SearchItem,
+    other: &SearchItem,
+) -> Option<String> {
+    let text = |value| as_text(describer.history.value(value));
+    let full_text = text(failing.observed_value()?)?;
+    let clause = describer.clause(failing.op_index);
+    match (other.call, other.response) {
+        (Call::Append(part), Some(_)) if !full_text.contains(&*text(part)?) => {
+            let lacks =
+                if full_text.is_empty() { String::new() } else { format!(", which lacks {},", describer.value(part)) };
+            Some(format!("{clause}{lacks} after {} had returned.", describer.noun_phrase(other.op_index)))
         }
         (Call::Read, Some(Answer::Found(earlier)))
-            if all.iter().any(is_append) && !whole.starts_with(&*text(earlier)?) =>
+            if key_items.iter().any(SearchItem::is_append) && !full_text.starts_with(&*text(earlier)?) =>
         {
-            let word = if other.due < last.invoked { "after" } else { "while" };
-            Some(format!("{deed} {word} {}, and an append changes nothing that was there.", teller.deed(other.op)))
+            let conjunction = if other.deadline < failing.invoked { "after" } else { "while" };
+            Some(format!(
+                "{clause} {conjunction} {}, but an append never changes existing text.",
+                describer.clause(other.op_index)
+            ))
         }
         _ => None,
     }
 }
 
-fn acquired(teller: &Teller<'_>, last: &Item) -> Option<String> {
-    let holds = |item: &&Item| {
-        let gave_back =
-            |other: &Item| other.call == Call::Release && other.process == item.process && other.invoked > item.invoked;
-        item.call == Call::Acquire && item.is_known() && item.op != last.op && !teller.core.iter().any(gave_back)
+fn explain_acquire(describer: &Describer<'_>, failing: &SearchItem) -> Option<String> {
+    let is_holder = |item: &&SearchItem| {
+        let releases_it = |other: &SearchItem| {
+            other.call == Call::Release && other.process == item.process && other.invoked > item.invoked
+        };
+        item.call == Call::Acquire
+            && item.has_response()
+            && item.op_index != failing.op_index
+            && !describer.counterexample.iter().any(releases_it)
     };
-    let holder = teller.core.iter().find(holds)?;
-    Some(format!("{} while {} held it.", teller.deed(last.op), teller.who(holder.op)))
+    let holder = describer.counterexample.iter().find(is_holder)?;
+    Some(format!("{} while {} held it.", describer.clause(failing.op_index), describer.process_name(holder.op_index)))
 }
 
-fn released(teller: &Teller<'_>, last: &Item) -> Option<String> {
-    let own = |item: &Item| item.call == Call::Acquire && item.process == last.process;
-    let held = teller.core.iter().any(own);
-    (!held).then(|| format!("{} without holding it.", teller.deed(last.op)))
+fn explain_release(describer: &Describer<'_>, failing: &SearchItem) -> Option<String> {
+    let is_matching_acquire = |item: &SearchItem| item.call == Call::Acquire && item.process == failing.process;
+    let was_held = describer.counterexample.iter().any(is_matching_acquire);
+    (!was_held).then(|| format!("{} without holding it.", describer.clause(failing.op_index)))
 }
 
-fn dequeued(teller: &Teller<'_>, all: &[Item], last: &Item, value: Value) -> Option<String> {
-    let deed = teller.deed(last.op);
-    let core = teller.core;
+fn explain_dequeue(
+    describer: &Describer<'_>,
+    key_items: &[SearchItem],
+    failing: &SearchItem,
+    value: Value,
+) -> Option<String> {
+    let clause = describer.clause(failing.op_index);
+    let counterexample = describer.counterexample;
     if value == Value::NIL {
-        let held = core.iter().find(|item| matches!(item.call, Call::Enqueue(_)) && item.due < last.invoked)?;
+        let enqueue = counterexample
+            .iter()
+            .find(|item| matches!(item.call, Call::Enqueue(_)) && item.deadline < failing.invoked)?;
         return Some(format!(
-            "{deed} after {} had returned, before anybody could have taken that out.",
-            teller.act(held.op)
+            "{clause} after {} had returned, before anybody could have taken that out.",
+            describer.noun_phrase(enqueue.op_index)
         ));
     }
-    let entries = core.iter().filter(|item| item.call == Call::Enqueue(value)).count();
-    let takes = |item: &Item| item.call == Call::Dequeue && item.answer == Some(Answer::Found(value));
-    if entries == 0 {
-        if let Some(failed) = failed(teller, last, &|call| call == Call::Enqueue(value)) {
-            return Some(format!("{deed} although {failed} was reported as failed."));
+    let enqueue_count = counterexample.iter().filter(|item| item.call == Call::Enqueue(value)).count();
+    let dequeues_value = |item: &SearchItem| item.call == Call::Dequeue && item.response == Some(Answer::Found(value));
+    if enqueue_count == 0 {
+        if let Some(failed) = describe_failed_writer(describer, failing, &|call| call == Call::Enqueue(value)) {
+            return Some(format!("{clause} although {failed} was reported as failed."));
         }
-        let later = all.iter().find(|item| item.call == Call::Enqueue(value) && item.invoked > last.due);
+        let later = key_items.iter().find(|item| item.call == Call::Enqueue(value) && item.invoked > failing.deadline);
         return Some(match later {
-            Some(later) => format!("{deed} before {} began.", teller.act(later.op)),
-            None => format!("{deed}, which nobody had put in."),
+            Some(later) => format!("{clause} before {} began.", describer.noun_phrase(later.op_index)),
+            None => format!("{clause}, which nobody had put in."),
         });
     }
-    if let Some(other) = core.iter().find(|item| takes(item) && item.op != last.op).filter(|_| entries == 1) {
-        return Some(format!("{deed}, which {} had taken out already.", teller.who(other.op)));
+    if enqueue_count == 1
+        && let Some(other) =
+            counterexample.iter().find(|item| dequeues_value(item) && item.op_index != failing.op_index)
+    {
+        return Some(format!("{clause}, which {} had taken out already.", describer.process_name(other.op_index)));
     }
-    let entry = core.iter().find(|item| item.call == Call::Enqueue(value))?;
-    let passed = core.iter().find(|item| {
+    let enqueue = counterexample.iter().find(|item| item.call == Call::Enqueue(value))?;
+    let other_enqueue = counterexample.iter().find(|item| {
         matches!(item.call, Call::Enqueue(other) if other != value)
-            && (item.due < entry.invoked || entry.due < item.invoked)
+            && (item.deadline < enqueue.invoked || enqueue.deadline < item.invoked)
     })?;
-    let (first, second) = if passed.due < entry.invoked { (passed, entry) } else { (entry, passed) };
-    Some(format!("{deed}, but {} had returned before {} began.", teller.act(first.op), teller.act(second.op)))
+    let (first, second) =
+        if other_enqueue.deadline < enqueue.invoked { (other_enqueue, enqueue) } else { (enqueue, other_enqueue) };
+    Some(format!(
+        "{clause}, but {} had returned before {} began.",
+        describer.noun_phrase(first.op_index),
+        describer.noun_phrase(second.op_index)
+    ))
 }
 
-/// Why a process can't have seen what it did.
-pub(crate) fn of_view(teller: &Teller<'_>, level: Level, why: &Why) -> String {
-    let Some(read) = why.read else {
-        return "No order of all operations that keeps each process's own order explains the answers.".to_owned();
+/// Explains why a process can't have read the value that it did.
+pub(crate) fn explain_weak_violation(describer: &Describer<'_>, level: Level, violation: &Violation) -> String {
+    let Some(read) = violation.read else {
+        return "No order of all operations that respects each process's order explains the results.".to_owned();
     };
-    let deed = teller.deed(read);
-    let process = teller.op(read).process;
-    match why.how {
-        How::Nowhere => format!("{deed}, which nobody else had written."),
-        How::Before => format!("{deed} before that was written: the write follows from the read."),
-        How::Between(op) if level == Level::ReadYourWrites => format!("{deed} after its own {}.", own(teller, op)),
-        How::Between(op) if teller.op(op).process == process && op < read => {
-            format!("{deed} after its own {}.", own(teller, op))
+    let clause = describer.clause(read);
+    let process = describer.op(read).process;
+    match violation.kind {
+        ViolationKind::NoWriter => format!("{clause}, which nobody else had written."),
+        ViolationKind::ReadPrecedesWrite => {
+            format!("{clause} before that was written: the write follows from the read.")
         }
-        How::Between(op) => {
-            let write = teller.act(op);
-            let seen = seen_before(teller, read, op);
-            match (seen, why.source) {
-                (true, Some(_)) => format!("{deed} after it had seen {write}, which came later."),
-                (true, None) => format!("{deed} after it had seen {write}."),
+        ViolationKind::Overwritten(op) if level == Level::ReadYourWrites => {
+            format!("{clause} after its own {}.", without_owner(describer, op))
+        }
+        ViolationKind::Overwritten(op) if describer.op(op).process == process && op < read => {
+            format!("{clause} after its own {}.", without_owner(describer, op))
+        }
+        ViolationKind::Overwritten(op) => {
+            let write = describer.noun_phrase(op);
+            let was_seen = had_read(describer, read, op);
+            match (was_seen, violation.source) {
+                (true, Some(_)) => format!("{clause} after it had seen {write}, which came later."),
+                (true, None) => format!("{clause} after it had seen {write}."),
                 (false, Some(source)) => {
-                    format!("{deed} although {write} had to be seen by then, and came after {}.", teller.act(source))
+                    format!(
+                        "{clause} although {write} had to be seen by then, and came after {}.",
+                        describer.noun_phrase(source)
+                    )
                 }
-                (false, None) => format!("{deed} although {write} had to be seen by then."),
+                (false, None) => format!("{clause} although {write} had to be seen by then."),
             }
         }
-        How::Every(_) => {
-            format!("{deed}, but whichever writes the reads of that value and others saw, one of them comes too late.")
+        ViolationKind::NoValidSources(_) => {
+            format!("{clause}, but however reads are matched to writes, one of those writes comes too late.")
         }
     }
 }
 
-/// What a process did itself: `write of 4`.
-fn own(teller: &Teller<'_>, op: u32) -> String {
-    let act = teller.act(op);
-    let name = format!("{}'s ", teller.who(op));
-    act.strip_prefix(&name).unwrap_or(&act).to_owned()
+/// Describes an operation without its process: `write of 4`.
+fn without_owner(describer: &Describer<'_>, op: u32) -> String {
+    let phrase = describer.noun_phrase(op);
+    let possessive = format!("{}'s ", describer.process_name(op));
+    phrase.strip_prefix(&possessive).unwrap_or(&phrase).to_owned()
 }
 
-/// Whether a process had read what `write` wrote before its `read`.
-fn seen_before(teller: &Teller<'_>, read: u32, write: u32) -> bool {
-    let (reader, writer) = (teller.op(read), teller.op(write));
+/// Whether the process of `read` had already read the value of `write`.
+fn had_read(describer: &Describer<'_>, read: u32, write: u32) -> bool {
+    let reader = describer.op(read);
+    let writer = describer.op(write);
     let (Call::Write(value) | Call::Cas { to: value, .. }) = writer.call else { return false };
-    let earlier = &teller.history.ops()[..read as usize];
+    let earlier = &describer.history.ops()[..read as usize];
     earlier
         .iter()
         .any(|op| op.process == reader.process && op.key == writer.key && op.answer() == Some(Answer::Found(value)))

@@ -1,54 +1,52 @@
-//! Linearizability: whether all operations on a thing can be put in one order that fits real time and the answers.
+//! Checks linearizability: whether some total order of the operations respects real time and explains the responses.
 //!
-//! Herlihy & Wing, *Linearizability: a correctness condition for concurrent objects* (1990). It is a local property:
-//! each key is judged by itself. In general the question is NP-complete (Gibbons & Korach 1997), so the search has
-//! limits, and says so when it meets one.
+//! Linearizability is a local property, so each key is checked separately. The problem is NP-complete in general
+//! (Gibbons & Korach 1997), so the search is bounded by [`Limits`].
 //!
+//! - Herlihy & Wing, *Linearizability: a correctness condition for concurrent objects* (1990): the definition.
 //! - Wing & Gong, *Testing and verifying concurrent objects* (1993): the search.
-//! - Lowe, *Testing for linearizability* (2017): the list of events, and the memory of configurations.
+//! - Lowe, *Testing for linearizability* (2017): the event list, and the memoization of configurations.
 
-mod ahead;
-mod aspects;
-mod list;
+mod event_list;
+mod lookahead;
 pub(crate) mod prune;
 mod search;
-pub(crate) mod seen;
-mod zones;
+mod unique_queue;
+mod unique_register;
+pub(crate) mod visited;
 
 use core::fmt;
 
-use super::ground::Ground;
-use super::model::{self, Model, Mutex, Queue, Store};
-use super::op::{Datum, Item};
+use super::initial::KeyContext;
+use super::model::{Model, ModelKind, Mutex, Queue, Store};
+use super::op::{Datum, SearchItem};
 
-use search::{Found, search};
+use search::{SearchResult, search};
 
-/// How much one search may take. Counted in steps, not in seconds, so that a verdict is the same on every machine.
+/// The budget of one search. It counts steps rather than seconds, so that verdicts are the same on every machine.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Limits {
-    /// How many operations may be put in order, counting each time that one is.
+    /// Linearizing one operation is a step, even if it is undone later.
     pub steps: u64,
-    /// How many bytes may be taken for the configurations that have been entered, about.
+    /// An approximate cap on the memory for visited configurations.
     pub bytes: u64,
 }
 
-/// Some ten seconds, and half a gigabyte.
+/// Allows roughly ten seconds and half a gigabyte.
 impl Default for Limits {
     fn default() -> Self {
         Self { steps: 50_000_000, bytes: 512 << 20 }
     }
 }
 
-/// A limit that a search has met.
+/// The limit that stopped a search, with its value.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Bound {
-    /// [`Limits::steps`].
+pub enum ExceededLimit {
     Steps(u64),
-    /// [`Limits::bytes`].
     Bytes(u64),
 }
 
-impl fmt::Display for Bound {
+impl fmt::Display for ExceededLimit {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             Self::Steps(steps) => write!(f, "the limit of {steps} steps"),
@@ -57,86 +55,85 @@ impl fmt::Display for Bound {
     }
 }
 
-/// What the operations on one key come to.
+/// The result of checking one key.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Outcome {
-    /// They are linearizable.
-    Fits,
-    /// They are not.
-    Breaks,
-    /// A limit was met before that was known.
-    Unknown(Bound),
+    Linearizable,
+    NotLinearizable,
+    Unknown(ExceededLimit),
 }
 
-/// Whether the operations on one key are linearizable. The ground is [`super::History::ground`], or, for a key that had
-/// nothing at first, just the history's values.
-pub fn decide<'h>(ground: impl Into<Ground<'h>>, kind: model::Kind, items: &[Item], limits: Limits) -> Outcome {
-    let ground = ground.into();
-    let values = ground.values;
-    let kept = ground.under(prune::prune(items, &Store::new(values, &[])));
-    let quick = match kind {
-        model::Kind::Register | model::Kind::Kv => zones::decide(&kept),
-        model::Kind::Queue => aspects::decide(&kept),
-        model::Kind::Mutex => None,
+/// Checks the operations on one key. `context` is [`super::History::key_context`], or just the history's values if the
+/// key starts empty.
+pub fn check<'h>(context: impl Into<KeyContext<'h>>, kind: ModelKind, items: &[SearchItem], limits: Limits) -> Outcome {
+    let context = context.into();
+    let values = context.values;
+    let pruned = context.prepend_initial(prune::prune(items, &Store::new(values, &[])));
+    let fast_result = match kind {
+        ModelKind::Register | ModelKind::Kv => unique_register::check(&pruned),
+        ModelKind::Queue => unique_queue::check(&pruned),
+        ModelKind::Mutex => None,
     };
-    if let Some(fits) = quick {
-        return if fits { Outcome::Fits } else { Outcome::Breaks };
+    if let Some(is_linearizable) = fast_result {
+        return if is_linearizable { Outcome::Linearizable } else { Outcome::NotLinearizable };
     }
-    match find(values, kind, &kept, limits) {
-        Found::Order(_) => Outcome::Fits,
-        Found::Nothing { .. } => Outcome::Breaks,
-        Found::GaveUp(bound) => Outcome::Unknown(bound),
+    match search_model(values, kind, &pruned, limits) {
+        SearchResult::Order(_) => Outcome::Linearizable,
+        SearchResult::Exhausted { .. } => Outcome::NotLinearizable,
+        SearchResult::GaveUp(limit) => Outcome::Unknown(limit),
     }
 }
 
-/// An order that explains the operations on one key, as places in the history; the longest part of one, with the
-/// operation that is due and has no place in it, if there is none.
+/// A linearization of one key, or the closest attempt, as indices into the history's operations.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Order {
-    /// All of what surely happened, and of the rest what is needed.
-    Whole(Vec<u32>),
-    /// As much as fits.
-    Part {
-        /// In order.
+    /// Contains every completed operation, and the pending ones that it needs.
+    Complete(Vec<u32>),
+    /// No linearization exists, and `order` is the longest prefix that the search found.
+    Partial {
         order: Vec<u32>,
-        /// What is due after that.
+        /// The operation with the next deadline, which could not be linearized.
         stuck: Option<u32>,
     },
-    /// A limit was met before that was known.
-    Unknown(Bound),
+    Unknown(ExceededLimit),
 }
 
-/// Looks for an order of the operations on one key. The ground is that of [`decide`].
-pub fn order<'h>(ground: impl Into<Ground<'h>>, kind: model::Kind, items: &[Item], limits: Limits) -> Order {
-    let ground = ground.into();
-    let kept = ground.under(prune::prune(items, &Store::new(ground.values, &[])));
-    let ops = |order: Vec<u32>| {
-        let all = order.into_iter().map(|item| kept[item as usize].op);
-        all.filter(|&op| op != Ground::OP).collect()
+/// Like [`check`], but always searches, and returns the order that it finds.
+pub fn find_order<'h>(
+    context: impl Into<KeyContext<'h>>,
+    kind: ModelKind,
+    items: &[SearchItem],
+    limits: Limits,
+) -> Order {
+    let context = context.into();
+    let pruned = context.prepend_initial(prune::prune(items, &Store::new(context.values, &[])));
+    let to_op_indices = |order: Vec<u32>| {
+        let indices = order.into_iter().map(|item| pruned[item as usize].op_index);
+        indices.filter(|&op| op != SearchItem::SYNTHETIC).collect()
     };
-    match find(ground.values, kind, &kept, limits) {
-        Found::Order(order) => Order::Whole(ops(order)),
-        Found::Nothing { longest, stuck } => {
-            Order::Part { order: ops(longest), stuck: stuck.map(|item| kept[item as usize].op) }
+    match search_model(context.values, kind, &pruned, limits) {
+        SearchResult::Order(order) => Order::Complete(to_op_indices(order)),
+        SearchResult::Exhausted { longest, stuck } => {
+            Order::Partial { order: to_op_indices(longest), stuck: stuck.map(|item| pruned[item as usize].op_index) }
         }
-        Found::GaveUp(bound) => Order::Unknown(bound),
+        SearchResult::GaveUp(limit) => Order::Unknown(limit),
     }
 }
 
-fn find(values: &[Datum], kind: model::Kind, items: &[Item], limits: Limits) -> Found {
+fn search_model(values: &[Datum], kind: ModelKind, items: &[SearchItem], limits: Limits) -> SearchResult {
     #[cfg(not(target_arch = "wasm32"))]
-    fn by<M: Model>(model: M, items: &[Item], limits: Limits) -> Found {
+    fn run<M: Model>(model: M, items: &[SearchItem], limits: Limits) -> SearchResult {
         search(model, items, limits)
     }
-    // One search for all models: a page can do without the speed, and not with its weight three times over.
+    // Dynamic dispatch is slower, but keeps two more copies of the search out of the page's WASM.
     #[cfg(target_arch = "wasm32")]
-    fn by(mut model: impl Model, items: &[Item], limits: Limits) -> Found {
+    fn run(mut model: impl Model, items: &[SearchItem], limits: Limits) -> SearchResult {
         let model: &mut dyn Model = &mut model;
         search(model, items, limits)
     }
     match kind {
-        model::Kind::Register | model::Kind::Kv => by(Store::new(values, items), items, limits),
-        model::Kind::Mutex => by(Mutex, items, limits),
-        model::Kind::Queue => by(Queue::new(items), items, limits),
+        ModelKind::Register | ModelKind::Kv => run(Store::new(values, items), items, limits),
+        ModelKind::Mutex => run(Mutex, items, limits),
+        ModelKind::Queue => run(Queue::new(items), items, limits),
     }
 }

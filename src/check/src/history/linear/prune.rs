@@ -1,57 +1,62 @@
-//! Which operations of unknown outcome can't matter, so that the search need not try them.
+//! Drops the pending operations that can't affect the verdict, so that the search need not try them.
 //!
-//! Each may be left out of any order that explains a history, and the order still explains it:
-//! - A read that nobody got an answer to changes nothing.
-//! - A lock that a process took and never heard of is held for ever: nobody else can give it back, and the process
-//!   does nothing any more. So nothing can stand behind it, and it may as well not have happened.
-//! - A write whose value nobody saw: what stands between it and the next write did not look, or saw another value.
-//!   Only a failed compare-and-set sees that a value is *not* there, so with one of those nothing is left out.
-//! - The same for an append of text that is in nobody's answer, and for a compare-and-set that leaves what nobody saw.
-//!   What an unknown compare-and-set compares counts as seen, if that itself is kept.
-//! - A value that was enqueued and that no answer holds: without it, the others come out in the same order. If a
-//!   dequeue of unknown outcome took it, that is left out with it.
+//! Removing any of these from a linearization leaves it valid:
+//!
+//! - A pending read, because it changes nothing.
+//! - A pending acquire. Its process does nothing further, so the lock would stay held and no other operation could
+//!   follow.
+//! - A pending write of a value that is never observed. A compare-and-set that returns false observes the *absence* of
+//!   a value, so if there is one, all writes are kept.
+//! - Likewise, a pending append or compare-and-set whose result is never observed. If a pending compare-and-set is
+//!   kept, its expected value counts as observed.
+//! - A pending enqueue of a value that no dequeue returns, because the other values keep their order without it. A
+//!   pending dequeue that took the value leaves the linearization with it.
 
 use crate::history::model::Store;
-use crate::history::op::{Answer, Call, Item, Value};
+use crate::history::op::{Answer, Call, SearchItem, Value};
 
-/// The items without those of unknown outcome that can't matter.
-pub(crate) fn prune(items: &[Item], store: &Store<'_>) -> Vec<Item> {
-    if items.iter().all(Item::is_known) {
+pub(crate) fn prune(items: &[SearchItem], store: &Store<'_>) -> Vec<SearchItem> {
+    if items.iter().all(SearchItem::has_response) {
         return items.to_vec();
     }
-    let blunt = items.iter().any(|item| item.answer == Some(Answer::Swapped(false)));
-    let appends = items.iter().any(|item| matches!(item.call, Call::Append(_)));
-    let mut seen: Vec<Value> = items.iter().filter_map(found).collect();
-    seen.sort_unstable();
-    seen.dedup();
-    let is_seen = |seen: &[Value], value: Value| {
-        seen.binary_search(&value).is_ok() || (appends && seen.iter().any(|&whole| store.contains(whole, value)))
+    let has_cas_mismatch = items.iter().any(|item| item.response == Some(Answer::Swapped(false)));
+    let has_appends = items.iter().any(SearchItem::is_append);
+    let mut observed: Vec<Value> = items.iter().filter_map(confirmed_value).collect();
+    observed.sort_unstable();
+    observed.dedup();
+    let is_observed = |observed: &[Value], value: Value| {
+        observed.binary_search(&value).is_ok()
+            || (has_appends && observed.iter().any(|&text| store.contains(text, value)))
     };
-    // Each turn makes at least one more value seen, so there are no more turns than values.
+    // This terminates because each round adds a new value to `observed`.
     loop {
-        let more = items.iter().find_map(|item| match (item.call, item.answer) {
-            (Call::Cas { from, to }, None) if seen.binary_search(&from).is_err() && is_seen(&seen, to) => Some(from),
+        let expected = items.iter().find_map(|item| match (item.call, item.response) {
+            (Call::Cas { from, to }, None) if observed.binary_search(&from).is_err() && is_observed(&observed, to) => {
+                Some(from)
+            }
             _ => None,
         });
-        let Some(more) = more else { break };
-        let at = seen.partition_point(|&value| value < more);
-        seen.insert(at, more);
+        let Some(expected) = expected else { break };
+        let index = observed.partition_point(|&value| value < expected);
+        observed.insert(index, expected);
     }
-    let matters = |item: &&Item| {
-        item.is_known()
+    let matters = |item: &&SearchItem| {
+        item.has_response()
             || match item.call {
                 Call::Read | Call::Acquire => false,
-                Call::Write(to) | Call::Cas { to, .. } | Call::Append(to) => blunt || is_seen(&seen, to),
-                Call::Enqueue(value) => seen.binary_search(&value).is_ok(),
+                Call::Write(to) | Call::Cas { to, .. } | Call::Append(to) => {
+                    has_cas_mismatch || is_observed(&observed, to)
+                }
+                Call::Enqueue(value) => observed.binary_search(&value).is_ok(),
                 Call::Release | Call::Dequeue => true,
             }
     };
     items.iter().filter(matters).copied().collect()
 }
 
-/// The value that an answer shows to have been there.
-fn found(item: &Item) -> Option<Value> {
-    match (item.call, item.answer) {
+/// The value that the item's response proves to have been stored.
+fn confirmed_value(item: &SearchItem) -> Option<Value> {
+    match (item.call, item.response) {
         (Call::Read | Call::Dequeue, Some(Answer::Found(value))) => Some(value),
         (Call::Cas { from, .. }, Some(Answer::Swapped(true))) => Some(from),
         _ => None,

@@ -1,130 +1,126 @@
-//! What one copy of a thing does, when clients ask it one after the other.
+//! Sequential specifications of the data types: their behavior when operations run one at a time.
 //!
-//! A model knows nothing of clients, time or order: it says what an operation makes of a state, and whether the
-//! answer that a client was given could have been given there.
+//! A model knows nothing about concurrency. It applies an operation to a state, and decides whether the recorded
+//! response is possible there.
 
 mod mutex;
 mod queue;
 mod store;
 
 use core::fmt;
-use core::hash::{BuildHasherDefault, Hasher};
 use core::str::FromStr;
 use std::borrow::Cow;
-use std::collections::HashMap;
 
-use super::op::{Call, Datum, Item, Value};
+use super::op::{Call, Datum, SearchItem, Value};
 use super::record::History;
 
 pub use mutex::Mutex;
 pub use queue::Queue;
 pub use store::Store;
 
-/// A state of a model, as a number that the model gave it. Equal states have equal numbers.
+/// The id that a model assigns to one of its states. Equal states have equal ids.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct State(pub u32);
 
-/// A thing that clients share, one copy of it.
+/// The sequential specification of a data type. The methods after `apply` let the search prune and limit its work.
 pub trait Model {
-    /// The state before anything happened.
     fn initial(&self) -> State;
 
-    /// The state that `item` leaves if it happens in `state`; `None` if its answer can't be given there.
-    /// An item without an answer does there what it can, and `state` comes back if that is nothing.
-    fn apply(&mut self, state: State, item: &Item) -> Option<State>;
+    /// Returns the state after `item`, or `None` if its response is impossible in `state`. A pending item that can't
+    /// take effect leaves the state unchanged.
+    fn apply(&mut self, state: State, item: &SearchItem) -> Option<State>;
 
-    /// Whether `item` happens in every state and always leaves the same one: a plain write.
-    fn is_blind(&self, item: &Item) -> bool;
+    /// Whether `item` succeeds in every state and always produces the same one, as a plain write does.
+    fn is_blind_write(&self, item: &SearchItem) -> bool;
 
-    /// Whether `item` can happen in every state and is answered the same in all of them. Directly before a blind
-    /// operation, nobody can tell whether it was there.
-    fn is_silent(&self, item: &Item) -> bool {
-        self.is_blind(item)
+    /// Whether `item` succeeds with the same response in every state. Such an operation is unobservable directly before
+    /// a blind write.
+    fn is_unconditional(&self, item: &SearchItem) -> bool {
+        self.is_blind_write(item)
     }
 
-    /// The value that `item` must find, if it must find one; that it does nothing without, if nobody knows its end.
-    fn wanted(&self, _item: &Item) -> Option<Value> {
+    /// The value that the state must hold for `item` to get its response or, if it is pending, to take effect.
+    fn required_value(&self, _item: &SearchItem) -> Option<Value> {
         None
     }
 
-    /// The value that `item` leaves, if it does not depend on the state.
-    fn made(&self, _item: &Item) -> Option<Value> {
+    /// The value that `item` stores, if that doesn't depend on the state.
+    fn written_value(&self, _item: &SearchItem) -> Option<Value> {
         None
     }
 
-    /// Whether `state` holds `wanted`, or can come to hold it without another write. Saying yes is always sound.
-    fn leads(&self, _state: State, _wanted: Value) -> bool {
+    /// Whether `state` holds `target`, or can reach it by appends alone. Returning `true` is always sound.
+    fn can_reach(&self, _state: State, _target: Value) -> bool {
         true
     }
 
-    /// Whether a state can come to hold a value that nobody wrote as a whole.
-    fn grows(&self) -> bool {
+    /// Whether a state can hold a value that no single operation wrote.
+    fn has_appends(&self) -> bool {
         false
     }
 
-    /// About how many bytes the model has taken for states so far.
-    fn memory(&self) -> usize {
+    /// An estimate of the memory allocated for states so far.
+    fn memory_bytes(&self) -> usize {
         0
     }
 }
 
+/// Lets all models share one copy of the search in WASM.
 #[cfg(target_arch = "wasm32")]
 impl Model for &mut dyn Model {
     fn initial(&self) -> State {
         (**self).initial()
     }
 
-    fn apply(&mut self, state: State, item: &Item) -> Option<State> {
+    fn apply(&mut self, state: State, item: &SearchItem) -> Option<State> {
         (**self).apply(state, item)
     }
 
-    fn is_blind(&self, item: &Item) -> bool {
-        (**self).is_blind(item)
+    fn is_blind_write(&self, item: &SearchItem) -> bool {
+        (**self).is_blind_write(item)
     }
 
-    fn is_silent(&self, item: &Item) -> bool {
-        (**self).is_silent(item)
+    fn is_unconditional(&self, item: &SearchItem) -> bool {
+        (**self).is_unconditional(item)
     }
 
-    fn wanted(&self, item: &Item) -> Option<Value> {
-        (**self).wanted(item)
+    fn required_value(&self, item: &SearchItem) -> Option<Value> {
+        (**self).required_value(item)
     }
 
-    fn made(&self, item: &Item) -> Option<Value> {
-        (**self).made(item)
+    fn written_value(&self, item: &SearchItem) -> Option<Value> {
+        (**self).written_value(item)
     }
 
-    fn leads(&self, state: State, wanted: Value) -> bool {
-        (**self).leads(state, wanted)
+    fn can_reach(&self, state: State, target: Value) -> bool {
+        (**self).can_reach(state, target)
     }
 
-    fn grows(&self) -> bool {
-        (**self).grows()
+    fn has_appends(&self) -> bool {
+        (**self).has_appends()
     }
 
-    fn memory(&self) -> usize {
-        (**self).memory()
+    fn memory_bytes(&self) -> usize {
+        (**self).memory_bytes()
     }
 }
 
-/// Which model a history is judged by.
+/// The data type that a history operates on.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Kind {
+pub enum ModelKind {
     /// Registers with compare-and-set.
     Register,
-    /// Keys with values, which can also be appended to.
+    /// Registers that also support appends.
     Kv,
-    /// Locks.
     Mutex,
-    /// Queues: first in, first out.
+    /// First in, first out.
     Queue,
 }
 
-impl Kind {
-    /// All of them.
+impl ModelKind {
     pub const ALL: [Self; 4] = [Self::Register, Self::Kv, Self::Mutex, Self::Queue];
 
-    /// Its name on the command line.
+    /// The name on the command line and in JSON.
     pub const fn word(self) -> &'static str {
         match self {
             Self::Register => "register",
@@ -134,8 +130,7 @@ impl Kind {
         }
     }
 
-    /// Whether clients can ask this of it.
-    pub const fn takes(self, call: Call) -> bool {
+    pub const fn supports(self, call: Call) -> bool {
         match call {
             Call::Read | Call::Write(_) | Call::Cas { .. } => matches!(self, Self::Register | Self::Kv),
             Call::Append(_) => matches!(self, Self::Kv),
@@ -144,90 +139,55 @@ impl Kind {
         }
     }
 
-    /// The model that takes all of a history's operations; the one with the fewest operations if several do.
+    /// Returns the simplest model that supports every operation in the history.
     ///
     /// # Errors
-    /// The line of an operation that goes with none of the models that the ones before it go with.
-    pub fn of(history: &History) -> Result<Self, u32> {
-        let mut left = Self::ALL.to_vec();
+    /// Returns the line of the first operation that shares no model with the earlier ones.
+    pub fn infer(history: &History) -> Result<Self, u32> {
+        let mut candidates = Self::ALL.to_vec();
         for op in history.ops() {
-            left.retain(|kind| kind.takes(op.call));
-            if left.is_empty() {
+            candidates.retain(|kind| kind.supports(op.call));
+            if candidates.is_empty() {
                 return Err(op.line);
             }
         }
-        Ok(left[0])
+        Ok(candidates[0])
     }
 
-    /// The line of the first operation that this model does not take.
-    pub fn misfit(self, history: &History) -> Option<u32> {
-        history.ops().iter().find(|op| !self.takes(op.call)).map(|op| op.line)
+    pub fn first_unsupported_line(self, history: &History) -> Option<u32> {
+        history.ops().iter().find(|op| !self.supports(op.call)).map(|op| op.line)
     }
 }
 
-impl fmt::Display for Kind {
+impl fmt::Display for ModelKind {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.write_str(self.word())
     }
 }
 
-impl FromStr for Kind {
+impl FromStr for ModelKind {
     type Err = String;
 
     fn from_str(text: &str) -> Result<Self, String> {
         Self::ALL.into_iter().find(|kind| kind.word() == text).ok_or_else(|| {
-            let words: Vec<_> = Self::ALL.map(Self::word).into();
-            format!("`{text}` is no model; there are {}", words.join(", "))
+            let names: Vec<_> = Self::ALL.map(Self::word).into();
+            format!("`{text}` is not a model; expected one of {}", names.join(", "))
         })
     }
 }
 
-/// Those of some operations that happened or may have.
-pub fn items(history: &History, ops: &[u32]) -> Vec<Item> {
-    ops.iter().filter_map(|&index| Item::of(index, &history.ops()[index as usize])).collect()
+/// Converts the operations with these indices, skipping the failed ones.
+pub fn search_items(history: &History, ops: &[u32]) -> Vec<SearchItem> {
+    ops.iter().filter_map(|&index| SearchItem::from_op(index, &history.ops()[index as usize])).collect()
 }
 
-/// What a value is as text that can be appended.
-pub(crate) fn text_of(datum: &Datum) -> Option<Cow<'_, str>> {
+/// Returns a value as text for appending. A list has no such form.
+pub(crate) fn as_text(datum: &Datum) -> Option<Cow<'_, str>> {
     match datum {
         Datum::Nil => Some("".into()),
         Datum::Text(text) => Some(text.into()),
         Datum::Int(number) => Some(number.to_string().into()),
-        Datum::Bool(truth) => Some(truth.to_string().into()),
+        Datum::Bool(boolean) => Some(boolean.to_string().into()),
         Datum::List(_) => None,
-    }
-}
-
-/// A map that is only ever asked for single keys: its order is never seen.
-pub(crate) type Table<K, V> = HashMap<K, V, BuildHasherDefault<Mix>>;
-
-/// A fast hash, the same in every run.
-#[derive(Clone, Copy, Debug, Default)]
-pub(crate) struct Mix(u64);
-
-impl Mix {
-    /// Takes one word in.
-    pub(crate) fn add(&mut self, word: u64) {
-        // The odd constant is that of 64-bit Fibonacci hashing (Knuth, TAOCP 3, 6.4).
-        self.0 = (self.0 ^ word).wrapping_mul(0x9E37_79B9_7F4A_7C15);
-        self.0 ^= self.0 >> 32;
-    }
-}
-
-impl Hasher for Mix {
-    fn finish(&self) -> u64 {
-        self.0
-    }
-
-    fn write(&mut self, bytes: &[u8]) {
-        for chunk in bytes.chunks(8) {
-            let mut word = [0; 8];
-            word[..chunk.len()].copy_from_slice(chunk);
-            self.add(u64::from_le_bytes(word) ^ ((chunk.len() as u64) << 56));
-        }
-    }
-
-    fn write_u32(&mut self, word: u32) {
-        self.add(u64::from(word));
     }
 }

@@ -1,32 +1,34 @@
-//! A lock, which only its holder can give back.
+//! The model of a lock that only its holder can release.
 
 use super::{Model, State};
-use crate::history::op::{Call, Item};
+use crate::history::op::{Call, SearchItem};
 
-/// A lock. The state is who holds it, by the place of the process plus one; 0 is nobody.
+/// The state is the holder's process index plus one, or 0 if the lock is free.
 #[derive(Clone, Copy, Debug, Default)]
 pub struct Mutex;
 
+const UNLOCKED: State = State(0);
+
 impl Model for Mutex {
     fn initial(&self) -> State {
-        State(0)
+        UNLOCKED
     }
 
-    fn apply(&mut self, state: State, item: &Item) -> Option<State> {
-        let holder = State(item.process.saturating_add(1));
-        let (needed, left) = match item.call {
-            Call::Acquire => (State(0), holder),
-            Call::Release => (holder, State(0)),
+    fn apply(&mut self, state: State, item: &SearchItem) -> Option<State> {
+        let held_by_caller = State(item.process.saturating_add(1));
+        let (required, next) = match item.call {
+            Call::Acquire => (UNLOCKED, held_by_caller),
+            Call::Release => (held_by_caller, UNLOCKED),
             _ => return None,
         };
-        if state == needed {
-            return Some(left);
+        if state == required {
+            return Some(next);
         }
-        // One that nobody knows the end of may have done nothing.
-        (!item.is_known()).then_some(state)
+        // A pending operation may have had no effect.
+        (!item.has_response()).then_some(state)
     }
 
-    fn is_blind(&self, _item: &Item) -> bool {
+    fn is_blind_write(&self, _item: &SearchItem) -> bool {
         false
     }
 }

@@ -1,56 +1,61 @@
-//! A queue: what was put in first comes out first.
+//! The model of a FIFO queue.
 
-use super::{Model, State, Table};
-use crate::history::op::{Answer, Call, Item, Value};
+use super::{Model, State};
+use crate::history::hash::FastMap;
+use crate::history::op::{Answer, Call, SearchItem, Value};
 
-/// A first-in, first-out queue.
 #[derive(Clone, Debug)]
 pub struct Queue {
-    /// What is in the queue in each state, the first one first.
+    /// The elements in each state, front first.
     contents: Vec<Box<[u32]>>,
-    states: Table<Box<[u32]>, u32>,
-    /// When each value that is enqueued once comes out, as (invoked, due).
-    exits: Table<u32, (u32, u32)>,
+    state_ids: FastMap<Box<[u32]>, u32>,
+    /// The `(invoked, deadline)` of the dequeue of each value that is enqueued exactly once.
+    dequeue_intervals: FastMap<u32, (u32, u32)>,
     bytes: usize,
 }
 
 impl Queue {
-    /// A queue for these operations.
-    pub fn new(items: &[Item]) -> Self {
-        let mut queue = Self { contents: Vec::new(), states: Table::default(), exits: Table::default(), bytes: 0 };
-        queue.number(Box::default());
-        let mut times: Table<u32, u32> = Table::default();
+    /// Creates an empty queue for checking `items`.
+    pub fn new(items: &[SearchItem]) -> Self {
+        let mut queue = Self {
+            contents: Vec::new(),
+            state_ids: FastMap::default(),
+            dequeue_intervals: FastMap::default(),
+            bytes: 0,
+        };
+        queue.intern(Box::default());
+        let mut enqueue_counts: FastMap<u32, u32> = FastMap::default();
         for item in items {
             if let Call::Enqueue(value) = item.call {
-                *times.entry(value.0).or_default() += 1;
+                *enqueue_counts.entry(value.0).or_default() += 1;
             }
         }
         for item in items {
-            if let (Call::Dequeue, Some(Answer::Found(value))) = (item.call, item.answer)
-                && times.get(&value.0) == Some(&1)
+            if let (Call::Dequeue, Some(Answer::Found(value))) = (item.call, item.response)
+                && enqueue_counts.get(&value.0) == Some(&1)
             {
-                queue.exits.insert(value.0, (item.invoked, item.due));
+                queue.dequeue_intervals.insert(value.0, (item.invoked, item.deadline));
             }
         }
         queue
     }
 
-    fn number(&mut self, content: Box<[u32]>) -> State {
-        if let Some(&known) = self.states.get(&content) {
-            return State(known);
+    fn intern(&mut self, elements: Box<[u32]>) -> State {
+        if let Some(&id) = self.state_ids.get(&elements) {
+            return State(id);
         }
-        let number = u32::try_from(self.contents.len()).unwrap_or(u32::MAX);
-        self.bytes += 2 * 4 * content.len() + 64;
-        self.states.insert(content.clone(), number);
-        self.contents.push(content);
-        State(number)
+        let id = u32::try_from(self.contents.len()).unwrap_or(u32::MAX);
+        self.bytes += 2 * 4 * elements.len() + 64;
+        self.state_ids.insert(elements.clone(), id);
+        self.contents.push(elements);
+        State(id)
     }
 
-    /// Whether `value` can't stand behind what is in the queue: it came out before something in front of it was
-    /// even asked for. Values that are enqueued more than once are not looked at.
-    fn jumps(&self, content: &[u32], value: u32) -> bool {
-        let Some(&(_, due)) = self.exits.get(&value) else { return false };
-        content.iter().any(|front| self.exits.get(front).is_some_and(|&(invoked, _)| due < invoked))
+    /// Whether `value` is dequeued strictly before one of `elements`, so that it can't be enqueued behind them. Values
+    /// that are enqueued more than once are ignored.
+    fn would_overtake(&self, elements: &[u32], value: u32) -> bool {
+        let Some(&(_, deadline)) = self.dequeue_intervals.get(&value) else { return false };
+        elements.iter().any(|front| self.dequeue_intervals.get(front).is_some_and(|&(invoked, _)| deadline < invoked))
     }
 }
 
@@ -59,36 +64,36 @@ impl Model for Queue {
         State(0)
     }
 
-    fn apply(&mut self, state: State, item: &Item) -> Option<State> {
-        let content = &self.contents[state.0 as usize];
-        match (item.call, item.answer) {
+    fn apply(&mut self, state: State, item: &SearchItem) -> Option<State> {
+        let elements = &self.contents[state.0 as usize];
+        match (item.call, item.response) {
             (Call::Enqueue(value), _) => {
-                if self.jumps(content, value.0) {
+                if self.would_overtake(elements, value.0) {
                     return None;
                 }
-                let longer = content.iter().copied().chain([value.0]).collect();
-                Some(self.number(longer))
+                let longer = elements.iter().copied().chain([value.0]).collect();
+                Some(self.intern(longer))
             }
-            (Call::Dequeue, Some(Answer::Found(Value::NIL))) => content.is_empty().then_some(state),
-            (Call::Dequeue, answer) => {
-                let Some((&first, rest)) = content.split_first() else {
-                    return answer.is_none().then_some(state);
+            (Call::Dequeue, Some(Answer::Found(Value::NIL))) => elements.is_empty().then_some(state),
+            (Call::Dequeue, response) => {
+                let Some((&first, rest)) = elements.split_first() else {
+                    return response.is_none().then_some(state);
                 };
-                if answer.is_some_and(|answer| answer != Answer::Found(Value(first))) {
+                if response.is_some_and(|response| response != Answer::Found(Value(first))) {
                     return None;
                 }
                 let rest = rest.into();
-                Some(self.number(rest))
+                Some(self.intern(rest))
             }
             _ => None,
         }
     }
 
-    fn is_blind(&self, _item: &Item) -> bool {
+    fn is_blind_write(&self, _item: &SearchItem) -> bool {
         false
     }
 
-    fn memory(&self) -> usize {
+    fn memory_bytes(&self) -> usize {
         self.bytes
     }
 }

@@ -1,51 +1,50 @@
-//! One register, or one key of a store: read, write, compare-and-set, append.
+//! The model of a register, or of one key in a store: read, write, compare-and-set and append.
 //!
-//! A state is the value that is there. Values that only appends have made get numbers after those of the history.
+//! A state's id is that of the stored value. Strings that only arise from appends get ids after the history's values.
 
 use std::borrow::Cow;
 
-use super::{Model, State, Table, text_of};
-use crate::history::op::{Answer, Call, Datum, Item, Value};
+use super::{Model, State, as_text};
+use crate::history::hash::FastMap;
+use crate::history::op::{Answer, Call, Datum, SearchItem, Value};
 
-/// A register with compare-and-set, or a key of a store that can also be appended to.
 #[derive(Clone, Debug)]
 pub struct Store<'h> {
     values: &'h [Datum],
-    /// Only if something is appended.
-    texts: Option<Texts<'h>>,
+    /// `None` unless the history has appends.
+    texts: Option<TextStates<'h>>,
 }
 
-/// The texts that are or may come to be there.
+/// The states as strings, interned.
 #[derive(Clone, Debug, Default)]
-struct Texts<'h> {
-    /// What the values are as text, if they can be appended to or be the outcome of an append.
-    of_value: Table<u32, Cow<'h, str>>,
-    /// The states that have some text.
-    of_text: Table<Cow<'h, str>, u32>,
-    /// What an append made of a state.
-    grown: Table<(u32, u32), u32>,
-    next: u32,
+struct TextStates<'h> {
+    /// Covers every value that can be an operand or the result of an append.
+    text_by_id: FastMap<u32, Cow<'h, str>>,
+    id_by_text: FastMap<Cow<'h, str>, u32>,
+    /// Maps a state and an appended value to the resulting state.
+    append_cache: FastMap<(u32, u32), u32>,
+    last_id: u32,
     bytes: usize,
 }
 
 impl<'h> Store<'h> {
-    /// A store for these operations. `values` are those of their history.
-    pub fn new(values: &'h [Datum], items: &[Item]) -> Self {
-        let appends = items.iter().any(|item| matches!(item.call, Call::Append(_)));
-        let texts = appends.then(|| {
-            let next = u32::try_from(values.len()).unwrap_or(u32::MAX);
-            let mut texts = Texts { next, ..Texts::default() };
-            let mut know = |value: Value| texts.know(value, &values[value.0 as usize]);
-            know(Value::NIL);
+    /// Creates a store for checking `items`. `values` is their history's value table.
+    pub fn new(values: &'h [Datum], items: &[SearchItem]) -> Self {
+        let has_appends = items.iter().any(SearchItem::is_append);
+        let texts = has_appends.then(|| {
+            let last_id = u32::try_from(values.len()).unwrap_or(u32::MAX);
+            let mut texts = TextStates { last_id, ..TextStates::default() };
+            let mut register = |value: Value| texts.register(value, &values[value.0 as usize]);
+            register(Value::NIL);
             for item in items {
-                if let Some(Answer::Found(value)) = item.answer {
-                    know(value);
+                if let Some(Answer::Found(value)) = item.response {
+                    register(value);
                 }
                 match item.call {
-                    Call::Write(value) | Call::Append(value) => know(value),
+                    Call::Write(value) | Call::Append(value) => register(value),
                     Call::Cas { from, to } => {
-                        know(from);
-                        know(to);
+                        register(from);
+                        register(to);
                     }
                     Call::Read | Call::Acquire | Call::Release | Call::Enqueue(_) | Call::Dequeue => {}
                 }
@@ -55,52 +54,52 @@ impl<'h> Store<'h> {
         Self { values, texts }
     }
 
-    /// What is there in a state.
+    /// Returns the value stored in `state`.
     pub(crate) fn datum(&self, state: State) -> Option<Datum> {
-        let known = self.values.get(state.0 as usize).cloned();
-        known.or_else(|| Some(Datum::Text(self.texts.as_ref()?.of_value.get(&state.0)?.to_string())))
+        let existing = self.values.get(state.0 as usize).cloned();
+        existing.or_else(|| Some(Datum::Text(self.texts.as_ref()?.text_by_id.get(&state.0)?.to_string())))
     }
 
-    /// Whether an append of `part` can be seen in `whole`.
-    pub(crate) fn contains(&self, whole: Value, part: Value) -> bool {
-        match (text_of(&self.values[whole.0 as usize]), text_of(&self.values[part.0 as usize])) {
-            (Some(whole), Some(part)) => whole.contains(&*part),
+    /// Whether `part` is a substring of `text`.
+    pub(crate) fn contains(&self, text: Value, part: Value) -> bool {
+        match (as_text(&self.values[text.0 as usize]), as_text(&self.values[part.0 as usize])) {
+            (Some(text), Some(part)) => text.contains(&*part),
             _ => false,
         }
     }
 }
 
-impl<'h> Texts<'h> {
-    fn know(&mut self, value: Value, datum: &'h Datum) {
-        if self.of_value.contains_key(&value.0) {
+impl<'h> TextStates<'h> {
+    fn register(&mut self, value: Value, datum: &'h Datum) {
+        if self.text_by_id.contains_key(&value.0) {
             return;
         }
-        let Some(text) = text_of(datum) else { return };
-        // An append makes text. The number 12 is another value than the text "12", and nothing than the text "".
+        let Some(text) = as_text(datum) else { return };
+        // An append always produces text, which never equals another type: "12" is not 12, and "" is not nil.
         if let Datum::Text(text) = datum {
-            self.of_text.insert(text.as_str().into(), value.0);
+            self.id_by_text.insert(text.as_str().into(), value.0);
         }
-        self.of_value.insert(value.0, text);
+        self.text_by_id.insert(value.0, text);
     }
 
     fn append(&mut self, state: State, value: Value) -> Option<State> {
-        if let Some(&grown) = self.grown.get(&(state.0, value.0)) {
-            return Some(State(grown));
+        if let Some(&id) = self.append_cache.get(&(state.0, value.0)) {
+            return Some(State(id));
         }
-        let text = [&**self.of_value.get(&state.0)?, &**self.of_value.get(&value.0)?].concat();
-        let grown = match self.of_text.get(text.as_str()) {
-            Some(&known) => known,
+        let text = [&**self.text_by_id.get(&state.0)?, &**self.text_by_id.get(&value.0)?].concat();
+        let id = match self.id_by_text.get(text.as_str()) {
+            Some(&existing) => existing,
             None => {
-                self.next = self.next.checked_add(1)?;
+                self.last_id = self.last_id.checked_add(1)?;
                 self.bytes += 2 * text.len() + 64;
-                self.of_text.insert(text.clone().into(), self.next);
-                self.of_value.insert(self.next, text.into());
-                self.next
+                self.id_by_text.insert(text.clone().into(), self.last_id);
+                self.text_by_id.insert(self.last_id, text.into());
+                self.last_id
             }
         };
         self.bytes += 32;
-        self.grown.insert((state.0, value.0), grown);
-        Some(State(grown))
+        self.append_cache.insert((state.0, value.0), id);
+        Some(State(id))
     }
 }
 
@@ -109,8 +108,8 @@ impl Model for Store<'_> {
         State(Value::NIL.0)
     }
 
-    fn apply(&mut self, state: State, item: &Item) -> Option<State> {
-        match (item.call, item.answer) {
+    fn apply(&mut self, state: State, item: &SearchItem) -> Option<State> {
+        match (item.call, item.response) {
             (Call::Read, Some(Answer::Found(value))) => (value.0 == state.0).then_some(state),
             (Call::Write(value), _) => Some(State(value.0)),
             (Call::Cas { from, to }, Some(Answer::Swapped(true))) => (from.0 == state.0).then_some(State(to.0)),
@@ -122,46 +121,46 @@ impl Model for Store<'_> {
         }
     }
 
-    fn is_blind(&self, item: &Item) -> bool {
+    fn is_blind_write(&self, item: &SearchItem) -> bool {
         matches!(item.call, Call::Write(_))
     }
 
-    fn is_silent(&self, item: &Item) -> bool {
+    fn is_unconditional(&self, item: &SearchItem) -> bool {
         matches!(item.call, Call::Write(_) | Call::Append(_))
     }
 
-    fn wanted(&self, item: &Item) -> Option<Value> {
-        match (item.call, item.answer) {
+    fn required_value(&self, item: &SearchItem) -> Option<Value> {
+        match (item.call, item.response) {
             (Call::Read, Some(Answer::Found(value))) => Some(value),
             (Call::Cas { from, .. }, Some(Answer::Swapped(true)) | None) => Some(from),
             _ => None,
         }
     }
 
-    fn made(&self, item: &Item) -> Option<Value> {
+    fn written_value(&self, item: &SearchItem) -> Option<Value> {
         match item.call {
             Call::Write(value) => Some(value),
-            Call::Cas { to, .. } => item.changes().then_some(to),
+            Call::Cas { to, .. } => item.may_mutate().then_some(to),
             _ => None,
         }
     }
 
-    fn leads(&self, state: State, wanted: Value) -> bool {
-        if state.0 == wanted.0 {
+    fn can_reach(&self, state: State, target: Value) -> bool {
+        if state.0 == target.0 {
             return true;
         }
         let Some(texts) = &self.texts else { return false };
-        match (texts.of_value.get(&wanted.0), texts.of_value.get(&state.0)) {
-            (Some(wanted), Some(has)) => wanted.starts_with(&**has),
+        match (texts.text_by_id.get(&target.0), texts.text_by_id.get(&state.0)) {
+            (Some(target), Some(current)) => target.starts_with(&**current),
             _ => false,
         }
     }
 
-    fn grows(&self) -> bool {
+    fn has_appends(&self) -> bool {
         self.texts.is_some()
     }
 
-    fn memory(&self) -> usize {
+    fn memory_bytes(&self) -> usize {
         self.texts.as_ref().map_or(0, |texts| texts.bytes)
     }
 }

@@ -1,128 +1,117 @@
-//! The models weaker than linearizability: what each process saw, without real time. Defined in [`super::level`].
+//! Checks the models weaker than linearizability, which ignore real time. [`super::level`] defines them.
 
-mod acts;
-mod relation;
+mod accesses;
+mod partial_order;
+mod reads_from;
 mod sequential;
-mod sources;
 mod view;
 
+use super::hash::FastMap;
 use super::level::Level;
-use super::linear::{Bound, Limits};
-use super::model::Table;
+use super::linear::{ExceededLimit, Limits};
 use super::record::History;
 
-use acts::{Acts, Source};
-use sources::{Clashed, Search};
-use view::Clash;
+use accesses::{Accesses, Source};
+use reads_from::{Search, SearchError};
+use view::Conflict;
 
-pub(crate) use sequential::judge as sequential;
+pub(crate) use sequential::check as check_sequential;
 
-/// What a history comes to.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) enum Outcome {
     Holds,
-    Fails(Why),
-    Unknown(Bound),
-    /// The line of an operation that this model can't be judged for.
-    NotJudged(u32),
+    Fails(Violation),
+    Unknown(ExceededLimit),
+    /// The line of an operation for which the model is not defined.
+    Unsupported(u32),
 }
 
-/// Why a model does not hold. All are places in the history.
+/// The reason that a model doesn't hold. Operations are indices into the history.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) struct Why {
-    /// The read that can't have found what it did; `None` if no single one is to blame.
+pub(crate) struct Violation {
+    /// The impossible read, or `None` if no single read is to blame.
     pub(crate) read: Option<u32>,
-    /// The write that it saw; `None` if that is what was there before every write, or nobody can have written it.
+    /// The write that it saw, or `None` if it saw the initial value or a value that was never written.
     pub(crate) source: Option<u32>,
-    /// How the two clash.
-    pub(crate) how: How,
+    pub(crate) kind: ViolationKind,
 }
 
-impl Why {
-    /// All orders were tried.
+impl Violation {
+    /// The result of an exhaustive search, which blames no particular operation.
     fn no_order() -> Self {
-        Self { read: None, source: None, how: How::Every(None) }
+        Self { read: None, source: None, kind: ViolationKind::NoValidSources(None) }
     }
 }
 
-/// How a read and what it saw clash.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum How {
-    /// Nobody wrote it, or only the same process and later.
-    Nowhere,
-    /// This write to the same key stands between.
-    Between(u32),
-    /// The read stands before the write.
-    Before,
-    /// Every way to tell which write the reads saw clashes; this is where the last one did.
-    Every(Option<u32>),
+pub(crate) enum ViolationKind {
+    /// The value was never written, or only later by the reading process.
+    NoWriter,
+    /// This write to the same key must come between the source and the read.
+    Overwritten(u32),
+    /// The read must come before its source.
+    ReadPrecedesWrite,
+    /// Every choice of sources has a conflict. This is the intervening write of the last choice, if it had one.
+    NoValidSources(Option<u32>),
 }
 
-/// Whether a history satisfies a model from [`Level::Causal`] down.
-pub(crate) fn judge(history: &History, level: Level, limits: Limits) -> Outcome {
-    let acts = match Acts::of(history) {
-        Ok(acts) => acts,
-        Err(line) => return Outcome::NotJudged(line),
+/// Checks [`Level::Causal`] or a weaker level.
+pub(crate) fn check(history: &History, level: Level, limits: Limits) -> Outcome {
+    let accesses = match Accesses::from_history(history) {
+        Ok(accesses) => accesses,
+        Err(line) => return Outcome::Unsupported(line),
     };
-    let op = |act: u32| acts.get(act).op;
-    if let Some(read) = acts.numbers().find(|&act| acts.get(act).reads.is_some() && acts.sources(act).is_empty()) {
-        return Outcome::Fails(Why { read: Some(op(read)), source: None, how: How::Nowhere });
+    let op_index = |access: u32| accesses.get(access).op_index;
+    let lacks_source =
+        |&access: &u32| accesses.get(access).observed.is_some() && accesses.possible_sources(access).is_empty();
+    if let Some(read) = accesses.indices().find(lacks_source) {
+        return Outcome::Fails(Violation { read: Some(op_index(read)), source: None, kind: ViolationKind::NoWriter });
     }
     if level == Level::ReadYourWrites {
-        return read_your_writes(&acts);
+        return check_read_your_writes(&accesses);
     }
-    let found = match level {
-        Level::Causal | Level::WritesFollowReads => Search::new(&acts, level, None, limits).run(),
-        _ => {
-            let mut spent = limits;
-            let mut found = Ok(());
-            for process in 0..acts.processes {
-                let mut search = Search::new(&acts, level, Some(process), spent);
-                found = search.run();
-                spent.steps = spent.steps.saturating_sub(search.steps());
-                if found.is_err() {
-                    break;
-                }
-            }
-            found
-        }
+    let mut search = Search::new(&accesses, level, limits);
+    let result = match level {
+        // At these levels, one process's reads constrain the views of the others.
+        Level::Causal | Level::WritesFollowReads => search.run(None),
+        _ => (0..accesses.process_count).try_for_each(|process| search.run(Some(process))),
     };
-    let why = |Clash { read, source, between }: Clash, sure: bool| {
-        let between = between.map(op);
-        let how = match between {
-            _ if !sure => How::Every(between),
-            Some(between) => How::Between(between),
-            None => How::Before,
+    let to_violation = |Conflict { read, source, intervening_write }: Conflict, is_unavoidable: bool| {
+        let intervening_write = intervening_write.map(op_index);
+        let kind = match intervening_write {
+            _ if !is_unavoidable => ViolationKind::NoValidSources(intervening_write),
+            Some(intervening_write) => ViolationKind::Overwritten(intervening_write),
+            None => ViolationKind::ReadPrecedesWrite,
         };
-        Why { read: Some(op(read)), source: source.map(op), how }
+        Violation { read: Some(op_index(read)), source: source.map(op_index), kind }
     };
-    match found {
+    match result {
         Ok(()) => Outcome::Holds,
-        Err(Clashed::Surely(clash)) => Outcome::Fails(why(clash, true)),
-        Err(Clashed::Always(clash)) => Outcome::Fails(why(clash, false)),
-        Err(Clashed::GaveUp(bound)) => Outcome::Unknown(bound),
+        Err(SearchError::Unavoidable(conflict)) => Outcome::Fails(to_violation(conflict, true)),
+        Err(SearchError::AllChoicesConflict(conflict)) => Outcome::Fails(to_violation(conflict, false)),
+        Err(SearchError::GaveUp(limit)) => Outcome::Unknown(limit),
     }
 }
 
-/// Each read by itself: it saw its process's last write before it, or another process's.
-fn read_your_writes(acts: &Acts) -> Outcome {
-    let mut lasts: Table<(u32, u32), u32> = Table::default();
-    for read in acts.numbers() {
-        let reader = acts.get(read);
-        let place = (reader.process, reader.key.0);
-        if let (Some(_), Some(&last)) = (reader.reads, lasts.get(&place)) {
-            let fits = |source: &Source| {
-                source.is_some_and(|write| acts.get(write).process != reader.process || write == last)
+/// Checks that each read saw either its process's latest write to the key, or a write by another process.
+fn check_read_your_writes(accesses: &Accesses) -> Outcome {
+    let mut last_writes: FastMap<(u32, u32), u32> = FastMap::default();
+    for read in accesses.indices() {
+        let reader = accesses.get(read);
+        let process_and_key = (reader.process, reader.key.0);
+        if let (Some(_), Some(&last_write)) = (reader.observed, last_writes.get(&process_and_key)) {
+            let is_allowed = |source: &Source| {
+                source.is_some_and(|write| accesses.get(write).process != reader.process || write == last_write)
             };
-            let sources = acts.sources(read);
-            if !sources.iter().any(fits) {
-                let source = sources.first().copied().flatten().map(|write| acts.get(write).op);
-                let how = How::Between(acts.get(last).op);
-                return Outcome::Fails(Why { read: Some(reader.op), source, how });
+            let sources = accesses.possible_sources(read);
+            if !sources.iter().any(is_allowed) {
+                let source = sources.first().copied().flatten().map(|write| accesses.get(write).op_index);
+                let kind = ViolationKind::Overwritten(accesses.get(last_write).op_index);
+                return Outcome::Fails(Violation { read: Some(reader.op_index), source, kind });
             }
         }
-        if reader.writes.is_some() {
-            lasts.insert(place, read);
+        if reader.written.is_some() {
+            last_writes.insert(process_and_key, read);
         }
     }
     Outcome::Holds

@@ -1,178 +1,173 @@
-//! Sequential consistency: one order of everything, in which each process's operations stand as it did them.
+//! Checks sequential consistency by searching for an interleaving of the processes that explains the responses.
 //!
-//! Not a local property: all keys are judged together. NP-complete in general (Gibbons & Korach 1997), so the search
-//! has limits. What decides most histories before it: a linearizable history is sequentially consistent, and one that
-//! is not causally consistent is not.
+//! The property is not local, so all keys are checked together. It is NP-complete in general (Gibbons & Korach 1997),
+//! so the search is bounded. Most histories never need it, because linearizability implies sequential consistency,
+//! which in turn implies causal consistency.
 
-use super::{Outcome, Why};
-use crate::history::ground::{Before, Ground};
-use crate::history::linear::{Bound, Limits, prune, seen::Seen};
-use crate::history::model::{Model, State, Store};
-use crate::history::op::{Call, Item, Key, Value};
+use super::{Outcome, Violation};
+use crate::history::initial::InitialOp;
+use crate::history::linear::visited::VisitedSet;
+use crate::history::linear::{ExceededLimit, Limits, prune};
+use crate::history::model::{Model, State, Store, search_items};
+use crate::history::op::{Call, Key, SearchItem, Value};
 use crate::history::record::History;
 
-/// What the search came to: `None` if no order was found, and there is none.
-pub(crate) fn search(history: &History, limits: Limits) -> Result<bool, Bound> {
-    Search::new(history, limits).run()
-}
-
-/// Whether a history that is not linearizable is sequentially consistent. `causal` is what is known of the weaker model.
-pub(crate) fn judge(history: &History, causal: &Outcome, limits: Limits) -> Outcome {
-    if let Outcome::Fails(why) = causal {
-        return Outcome::Fails(why.clone());
+/// Checks a history, given the outcome of its check for causal consistency.
+pub(crate) fn check(history: &History, causal: &Outcome, limits: Limits) -> Outcome {
+    if let Outcome::Fails(violation) = causal {
+        return Outcome::Fails(violation.clone());
     }
-    match search(history, limits) {
+    match Search::new(history, limits).run() {
         Ok(true) => Outcome::Holds,
-        Ok(false) => Outcome::Fails(Why::no_order()),
-        Err(bound) => Outcome::Unknown(bound),
+        Ok(false) => Outcome::Fails(Violation::no_order()),
+        Err(limit) => Outcome::Unknown(limit),
     }
 }
 
 struct Search<'h> {
     store: Store<'h>,
     limits: Limits,
-    /// By process, in its order.
-    queues: Vec<Vec<(Item, u32)>>,
-    /// How many of each process's are in order.
-    at: Vec<u32>,
-    /// By key.
+    /// Each process's operations in program order, with their keys.
+    programs: Vec<Vec<(SearchItem, u32)>>,
+    /// For each process, the number of its operations that are scheduled.
+    cursors: Vec<u32>,
+    /// Indexed by key.
     states: Vec<State>,
-    /// How many that surely happened are left.
-    left: u32,
-    seen: Seen,
+    /// The number of completed operations that are not scheduled yet.
+    remaining_count: u32,
+    visited: VisitedSet,
     steps: u64,
-    key: Vec<u64>,
+    /// A reusable buffer for the configuration's key in `visited`.
+    visited_key: Vec<u64>,
 }
 
-/// How to take a move back.
+/// The information needed to undo one step.
 #[derive(Clone, Copy)]
 struct Undo {
     process: u32,
     key: u32,
-    before: State,
+    previous_state: State,
 }
 
+/// An entry of the search stack.
 struct Frame {
-    trail: u32,
-    next: u32,
+    trail_len: u32,
+    next_process: u32,
 }
 
 impl<'h> Search<'h> {
     fn new(history: &'h History, limits: Limits) -> Self {
-        let mut all: Vec<Item> = history.ops().iter().zip(0..).filter_map(|(op, index)| Item::of(index, op)).collect();
-        let first: Vec<Value> = (0..history.keys()).map(|key| history.first(Key(key))).collect();
-        all.extend(first.iter().map(|&value| Ground::item(0, Before { process: 0, call: Call::Write(value) })));
-        let store = Store::new(history.values(), &all);
-        let mut queues = vec![Vec::new(); history.processes().len()];
-        let mut left = 0;
-        let mut kept: Vec<Item> = Vec::new();
-        for key in history.by_key() {
-            let of_key: Vec<Item> =
-                key.iter().filter_map(|&index| Item::of(index, &history.ops()[index as usize])).collect();
-            kept.extend(prune::prune(&of_key, &store));
+        let mut items: Vec<SearchItem> =
+            history.ops().iter().zip(0..).filter_map(|(op, index)| SearchItem::from_op(index, op)).collect();
+        let initial_values: Vec<Value> = (0..history.keys()).map(|key| history.initial_value(Key(key))).collect();
+        items.extend(initial_values.iter().map(|&value| InitialOp { process: 0, call: Call::Write(value) }.to_item(0)));
+        let store = Store::new(history.values(), &items);
+        let mut programs = vec![Vec::new(); history.processes().len()];
+        let mut remaining_count = 0;
+        let mut pruned: Vec<SearchItem> = Vec::new();
+        for ops in history.ops_by_key() {
+            pruned.extend(prune::prune(&search_items(history, &ops), &store));
         }
-        kept.sort_by_key(|item| item.op);
-        for item in kept {
-            left += u32::from(item.is_known());
-            queues[item.process as usize].push((item, history.ops()[item.op as usize].key.0));
+        pruned.sort_by_key(|item| item.op_index);
+        for item in pruned {
+            remaining_count += u32::from(item.has_response());
+            programs[item.process as usize].push((item, history.ops()[item.op_index as usize].key.0));
         }
         Self {
-            states: first.into_iter().map(|value| State(value.0)).collect(),
-            at: vec![0; queues.len()],
+            states: initial_values.into_iter().map(|value| State(value.0)).collect(),
+            cursors: vec![0; programs.len()],
             store,
             limits,
-            queues,
-            left,
-            seen: Seen::new(),
+            programs,
+            remaining_count,
+            visited: VisitedSet::new(),
             steps: 0,
-            key: Vec::new(),
+            visited_key: Vec::new(),
         }
     }
 
-    fn run(mut self) -> Result<bool, Bound> {
+    /// Returns whether a valid interleaving exists.
+    fn run(mut self) -> Result<bool, ExceededLimit> {
         let mut trail: Vec<Undo> = Vec::new();
         let mut frames: Vec<Frame> = Vec::new();
         loop {
-            self.settle(&mut trail);
-            if self.left == 0 {
+            self.schedule_reads(&mut trail);
+            if self.remaining_count == 0 {
                 return Ok(true);
             }
-            self.within_limits()?;
-            if self.is_new() {
-                frames.push(Frame { trail: len(&trail), next: 0 });
+            self.check_limits()?;
+            if self.visit() {
+                frames.push(Frame { trail_len: u32::try_from(trail.len()).unwrap_or(u32::MAX), next_process: 0 });
             }
             loop {
                 let Some(frame) = frames.last_mut() else { return Ok(false) };
-                self.undo(&mut trail, frame.trail);
-                let process = frame.next;
-                if process as usize == self.queues.len() {
+                self.undo_to(&mut trail, frame.trail_len);
+                let process = frame.next_process;
+                if process as usize == self.programs.len() {
                     frames.pop();
                     continue;
                 }
-                frame.next += 1;
-                if self.step(process, &mut trail, true) {
+                frame.next_process += 1;
+                if self.try_step(process, &mut trail, true) {
                     break;
                 }
             }
         }
     }
 
-    fn within_limits(&self) -> Result<(), Bound> {
+    fn check_limits(&self) -> Result<(), ExceededLimit> {
         if self.steps > self.limits.steps {
-            return Err(Bound::Steps(self.limits.steps));
+            return Err(ExceededLimit::Steps(self.limits.steps));
         }
-        if (self.seen.bytes() + self.store.memory()) as u64 > self.limits.bytes {
-            return Err(Bound::Bytes(self.limits.bytes));
+        if (self.visited.memory_bytes() + self.store.memory_bytes()) as u64 > self.limits.bytes {
+            return Err(ExceededLimit::Bytes(self.limits.bytes));
         }
         Ok(())
     }
 
-    /// Puts every operation in order that fits and changes nothing: it can be moved here from wherever it stands.
-    fn settle(&mut self, trail: &mut Vec<Undo>) {
-        for process in (0..).take(self.queues.len()) {
-            while self.step(process, trail, false) {}
+    /// Schedules every read-only operation that matches the state. Doing so early can't affect another operation.
+    fn schedule_reads(&mut self, trail: &mut Vec<Undo>) {
+        for process in (0..).take(self.programs.len()) {
+            while self.try_step(process, trail, false) {}
         }
     }
 
-    /// Puts the next operation of a process in order, if it fits and changes something or not, as is asked.
-    fn step(&mut self, process: u32, trail: &mut Vec<Undo>, changes: bool) -> bool {
-        let next = self.queues[process as usize].get(self.at[process as usize] as usize);
-        let Some(&(item, key)) = next.filter(|(item, _)| item.changes() == changes) else { return false };
-        let before = self.states[key as usize];
-        let Some(after) = self.store.apply(before, &item) else { return false };
+    /// Schedules the next operation of `process` if it is valid here, and mutates exactly when `should_mutate` is set.
+    fn try_step(&mut self, process: u32, trail: &mut Vec<Undo>, should_mutate: bool) -> bool {
+        let next = self.programs[process as usize].get(self.cursors[process as usize] as usize);
+        let Some(&(item, key)) = next.filter(|(item, _)| item.may_mutate() == should_mutate) else { return false };
+        let previous_state = self.states[key as usize];
+        let Some(next_state) = self.store.apply(previous_state, &item) else { return false };
         self.steps += 1;
-        self.states[key as usize] = after;
-        self.at[process as usize] += 1;
-        self.left -= u32::from(item.is_known());
-        trail.push(Undo { process, key, before });
+        self.states[key as usize] = next_state;
+        self.cursors[process as usize] += 1;
+        self.remaining_count -= u32::from(item.has_response());
+        trail.push(Undo { process, key, previous_state });
         true
     }
 
-    fn undo(&mut self, trail: &mut Vec<Undo>, to: u32) {
-        while trail.len() > to as usize {
-            let Some(Undo { process, key, before }) = trail.pop() else { return };
-            self.at[process as usize] -= 1;
-            self.states[key as usize] = before;
-            let (item, _) = self.queues[process as usize][self.at[process as usize] as usize];
-            self.left += u32::from(item.is_known());
+    fn undo_to(&mut self, trail: &mut Vec<Undo>, trail_len: u32) {
+        while trail.len() > trail_len as usize {
+            let Some(Undo { process, key, previous_state }) = trail.pop() else { return };
+            self.cursors[process as usize] -= 1;
+            self.states[key as usize] = previous_state;
+            let (item, _) = self.programs[process as usize][self.cursors[process as usize] as usize];
+            self.remaining_count += u32::from(item.has_response());
         }
     }
 
-    fn is_new(&mut self) -> bool {
-        self.key.clear();
-        let words = self.at.iter().copied().chain(self.states.iter().map(|state| state.0));
+    /// Marks the configuration as visited, packing two numbers into each word. Returns whether it is new.
+    fn visit(&mut self) -> bool {
+        self.visited_key.clear();
+        let words = self.cursors.iter().copied().chain(self.states.iter().map(|state| state.0));
         let mut half = None;
         for word in words {
             match half.take() {
                 None => half = Some(u64::from(word)),
-                Some(high) => self.key.push((high << 32) | u64::from(word)),
+                Some(high) => self.visited_key.push((high << 32) | u64::from(word)),
             }
         }
-        self.key.extend(half);
-        self.seen.insert(&self.key)
+        self.visited_key.extend(half);
+        self.visited.insert(&self.visited_key)
     }
-}
-
-fn len<T>(items: &[T]) -> u32 {
-    u32::try_from(items.len()).unwrap_or(u32::MAX)
 }

@@ -1,114 +1,118 @@
-//! What one process saw: whether one order of all writes and its own reads fits what it found.
+//! One process's view: an order of its reads and all writes that explains its responses.
 //!
-//! A model says which acts must stand before which. From that more follows: if a read saw one write, another write to
-//! the same key that stands before the read must stand before that write. A view is possible if and only if this never
-//! closes a cycle, as long as the process's own reads are in one order (Bouajjani et al. 2017, lemma for CM; the proof
-//! schedules, read by read, what stands before it, and needs nothing else of the relation).
+//! The consistency model supplies ordering constraints, and one rule derives more: if a read saw write W, any other
+//! write to that key that precedes the read must also precede W. Provided that the process's reads are totally ordered,
+//! a view exists if and only if the rule never creates a cycle. See the lemma for CM in Bouajjani et al. 2017, whose
+//! proof schedules the predecessors of each read in turn and assumes nothing else about the relation.
 
-use super::acts::{Acts, Source};
-use super::relation::Relation;
+use super::accesses::{Accesses, Source};
+use super::partial_order::PartialOrder;
 use crate::history::level::Level;
 
-/// Why a view is not possible.
+/// A read that can't have seen its source.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) struct Clash {
-    /// The read that can't have found what it did.
+pub(crate) struct Conflict {
     pub(crate) read: u32,
-    /// What it saw.
     pub(crate) source: Source,
-    /// A write to the same key that stands between, if that is why.
-    pub(crate) between: Option<u32>,
+    /// A write to the same key that must come between the two, if that is the reason.
+    pub(crate) intervening_write: Option<u32>,
 }
 
-/// A process's view, with what its reads saw so far.
+/// The constraints on a process's view, given the sources chosen so far.
 #[derive(Clone, Debug)]
 pub(crate) struct View {
     pub(crate) process: u32,
-    relation: Relation,
-    /// Which write each read saw: those of the process alone.
-    saw: Vec<(u32, Source)>,
+    order: PartialOrder,
+    /// This process's reads, each with its source.
+    reads_from: Vec<(u32, Source)>,
 }
 
 impl View {
-    /// Before anything is known of what reads saw.
-    pub(crate) fn new(acts: &Acts, level: Level, process: u32) -> Self {
-        let mut view = Self { process, relation: Relation::new(acts.count()), saw: Vec::new() };
-        // The order of each process points forward, so nothing here closes a cycle.
-        let mut last: Vec<Vec<u32>> = vec![Vec::new(); acts.processes as usize];
-        for act in acts.numbers() {
-            let earlier = &mut last[acts.get(act).process as usize];
+    /// Starts with the part of program order that `level` preserves.
+    pub(crate) fn new(accesses: &Accesses, level: Level, process: u32) -> Self {
+        let mut view = Self { process, order: PartialOrder::new(accesses.count()), reads_from: Vec::new() };
+        // Program order only points forward, so it can't create a cycle.
+        let mut earlier_by_process: Vec<Vec<u32>> = vec![Vec::new(); accesses.process_count as usize];
+        for access in accesses.indices() {
+            let earlier = &mut earlier_by_process[accesses.get(access).process as usize];
             for &before in earlier.iter().rev() {
-                if keeps(acts, level, process, before, act) {
-                    let added = view.relation.add(before, act);
-                    debug_assert!(added.is_ok(), "a process's own order has no cycle");
+                if preserves_program_order(accesses, level, process, before, access) {
+                    let added = view.order.add(before, access);
+                    debug_assert!(added.is_ok(), "program order has no cycle");
                 }
             }
-            earlier.push(act);
+            earlier.push(access);
         }
         view
     }
 
-    /// How much work has been done.
     pub(crate) fn work(&self) -> u64 {
-        self.relation.work
+        self.order.work
     }
 
-    /// Takes note that a read saw a write. For causal memory and writes follow reads, of any process's read.
-    pub(crate) fn saw(&mut self, acts: &Acts, level: Level, read: u32, source: Source) -> Result<(), Clash> {
-        let own = acts.get(read).process == self.process;
-        let clash = |_| Clash { read, source, between: None };
+    /// Records that `read` saw `source`. Other processes' reads matter for causal consistency and writes-follow-reads.
+    pub(crate) fn add_reads_from(
+        &mut self,
+        accesses: &Accesses,
+        level: Level,
+        read: u32,
+        source: Source,
+    ) -> Result<(), Conflict> {
+        let is_viewer = accesses.get(read).process == self.process;
+        let conflict = |_| Conflict { read, source, intervening_write: None };
         if let Some(write) = source {
-            if own || level == Level::Causal {
-                self.relation.add(write, read).map_err(clash)?;
+            if is_viewer || level == Level::Causal {
+                self.order.add(write, read).map_err(conflict)?;
             }
             if level == Level::WritesFollowReads {
-                let process = acts.get(read).process;
-                // A write at once with the read follows it too.
-                let follows = |&later: &u32| later >= read && acts.get(later).writes.is_some() && later != write;
-                for later in acts.of_process(process).filter(follows).collect::<Vec<_>>() {
-                    self.relation.add(write, later).map_err(clash)?;
+                let process = accesses.get(read).process;
+                // The write of a compare-and-set also follows its read.
+                let is_later_write =
+                    |&later: &u32| later >= read && accesses.get(later).written.is_some() && later != write;
+                for later in accesses.by_process(process).filter(is_later_write).collect::<Vec<_>>() {
+                    self.order.add(write, later).map_err(conflict)?;
                 }
             }
         }
-        if own {
-            self.saw.push((read, source));
+        if is_viewer {
+            self.reads_from.push((read, source));
         }
         Ok(())
     }
 
-    /// Draws what follows, until nothing more does.
-    pub(crate) fn close(&mut self, acts: &Acts) -> Result<(), Clash> {
+    /// Applies the module's rule until it derives nothing new.
+    pub(crate) fn saturate(&mut self, accesses: &Accesses) -> Result<(), Conflict> {
         loop {
-            let mut more = false;
-            for &(read, source) in &self.saw {
-                let key = acts.get(read).key;
-                for &other in acts.writes_to(key) {
-                    if other == read || Some(other) == source || !self.relation.has(other, read) {
+            let mut has_changed = false;
+            for &(read, source) in &self.reads_from {
+                let key = accesses.get(read).key;
+                for &other in accesses.writes_to(key) {
+                    if other == read || Some(other) == source || !self.order.precedes(other, read) {
                         continue;
                     }
-                    let clash = Clash { read, source, between: Some(other) };
-                    let Some(write) = source else { return Err(clash) };
-                    more |= self.relation.add(other, write).map_err(|_| clash)?;
+                    let conflict = Conflict { read, source, intervening_write: Some(other) };
+                    let Some(write) = source else { return Err(conflict) };
+                    has_changed |= self.order.add(other, write).map_err(|_| conflict)?;
                 }
             }
-            if !more {
+            if !has_changed {
                 return Ok(());
             }
         }
     }
 }
 
-/// Whether a model keeps the order of two acts of one process in the view of `viewer`.
-fn keeps(acts: &Acts, level: Level, viewer: u32, before: u32, after: u32) -> bool {
-    let (before, after) = (acts.get(before), acts.get(after));
-    let own = before.process == viewer;
-    let both_write = before.writes.is_some() && after.writes.is_some();
+/// Whether `level` requires `viewer` to see two accesses of one process in program order.
+fn preserves_program_order(accesses: &Accesses, level: Level, viewer: u32, before: u32, after: u32) -> bool {
+    let (before, after) = (accesses.get(before), accesses.get(after));
+    let is_viewer = before.process == viewer;
+    let both_write = before.written.is_some() && after.written.is_some();
     match level {
         Level::Causal => true,
-        Level::Pram => own || both_write,
-        // A read never sees what its own process wrote later.
-        Level::MonotonicReads | Level::WritesFollowReads => own && before.reads.is_some(),
-        Level::MonotonicWrites => both_write || (own && before.reads.is_some()),
+        Level::Pram => is_viewer || both_write,
+        // A read never sees a later write by the same process.
+        Level::MonotonicReads | Level::WritesFollowReads => is_viewer && before.observed.is_some(),
+        Level::MonotonicWrites => both_write || (is_viewer && before.observed.is_some()),
         Level::Linearizable | Level::Sequential | Level::ReadYourWrites => false,
     }
 }

@@ -5,7 +5,7 @@ use check::transactions::AnomalyKind::{self, *};
 use check::transactions::KeyKind::{self, List, Register};
 use check::transactions::Level;
 
-use super::store::{Logged, Op};
+use super::store::{LoggedTransaction, Op};
 
 const BOTH: &[KeyKind] = &[List, Register];
 
@@ -38,22 +38,22 @@ pub(super) const CATALOG: [(AnomalyKind, &[KeyKind], &str); 24] = [
     (NoWriteOrder(Level::Serializable), &[Register], "wx1 wy1 wz1 | rx1 wy2 | ry1 wz2 | rz1 wx2"),
 ];
 
-/// Transactions between bars: `wx1` writes 1 to x, `rx12` finds [1 2] in it, and `fail` or `info` says how one ends.
-/// The keys are far from those of a store.
-pub(super) fn parse(kind: KeyKind, text: &str) -> Vec<Logged> {
-    let transaction = |(text, moment): (&str, u64)| {
-        let mut logged = Logged { kind, ops: Vec::new(), end: Kind::Ok, span: (moment, moment) };
+/// Parses transactions separated by `|`. `wx1` writes 1 to x, `rx12` reads [1 2] from it, and `fail` or `info` sets the
+/// outcome. The keys don't collide with those of a simulated store.
+pub(super) fn parse(kind: KeyKind, text: &str) -> Vec<LoggedTransaction> {
+    let parse_transaction = |(text, time): (&str, u64)| {
+        let mut transaction = LoggedTransaction { kind, ops: Vec::new(), completion: Kind::Ok, span: (time, time) };
         for word in text.split_whitespace() {
             let key = 1_000_000 + u64::from(word.as_bytes()[1]);
             let values: Vec<u64> = word.chars().filter_map(|digit| digit.to_digit(10)).map(u64::from).collect();
             match word {
-                "fail" => logged.end = Kind::Fail,
-                "info" => logged.end = Kind::Info,
-                _ if word.starts_with('w') => logged.ops.push(Op::Write(key, values[0])),
-                _ => logged.ops.push(Op::Read(key, values)),
+                "fail" => transaction.completion = Kind::Fail,
+                "info" => transaction.completion = Kind::Info,
+                _ if word.starts_with('w') => transaction.ops.push(Op::Write(key, values[0])),
+                _ => transaction.ops.push(Op::Read(key, values)),
             }
         }
-        logged
+        transaction
     };
-    text.split('|').zip(0..).map(transaction).collect()
+    text.split('|').zip(0..).map(parse_transaction).collect()
 }

@@ -1,40 +1,40 @@
-//! The judge of transactions against simulated stores, injected anomalies and brute force.
+//! Tests the transaction checker against simulated stores, injected anomalies and brute force.
 
-mod brute;
+mod backtracking;
+mod brute_force;
 mod catalog;
 mod evidence;
-mod puzzles;
 mod real_time;
 mod store;
 
 use std::collections::BTreeMap;
 
-use check::history::{Bound, Kind, Limits};
+use check::history::{ExceededLimit, Kind, Limits};
 use check::transactions::{AnomalyKind, Evidence, KeyKind, Level, Report, Verdict, judge};
 
 use crate::chance::Chance;
 use catalog::{CATALOG, parse};
-use store::{Logged, Op, Workload, apply, record, run};
+use store::{LoggedTransaction, Op, Workload, apply, record, run};
 
 const KINDS: [KeyKind; 2] = [KeyKind::List, KeyKind::Register];
 
 /// The levels that don't depend on the order of the events.
-const TIMELESS: [Level; 3] = [Level::ReadCommitted, Level::SnapshotIsolation, Level::Serializable];
+const UNTIMED_LEVELS: [Level; 3] = [Level::ReadCommitted, Level::SnapshotIsolation, Level::Serializable];
 
-fn judged(log: &[Logged]) -> Report {
-    judged_up_to(Level::Serializable, log)
+fn check_log(log: &[LoggedTransaction]) -> Report {
+    check_log_up_to(Level::Serializable, log)
 }
 
-/// The report on a log, with its evidence verified.
-fn judged_up_to(level: Level, log: &[Logged]) -> Report {
+/// Checks a log, and verifies the evidence in the report.
+fn check_log_up_to(level: Level, log: &[LoggedTransaction]) -> Report {
     let mut log = log.to_vec();
-    log.sort_by_key(|logged| logged.span.0);
+    log.sort_by_key(|transaction| transaction.span.0);
     let report = judge(&record(&log), level, Limits::default());
     evidence::verify(&log, &report);
     report
 }
 
-fn kinds(report: &Report) -> Vec<AnomalyKind> {
+fn anomaly_kinds(report: &Report) -> Vec<AnomalyKind> {
     report.anomalies.iter().map(|anomaly| anomaly.kind).collect()
 }
 
@@ -42,16 +42,23 @@ fn verdict(holds: bool) -> Verdict {
     if holds { Verdict::Holds } else { Verdict::Fails }
 }
 
-fn workload(chance: &mut Chance, level: Level, kind: KeyKind, transactions: usize) -> Workload {
-    let (clients, keys, ops_max) = (2 + chance.below(4), 1 + chance.below(4), 2 + chance.below(3));
-    Workload { level, kind, transactions, clients, keys, ops_max, unknown: *chance.pick(&[0, 0, 10, 30]) }
+fn random_workload(rng: &mut Chance, level: Level, kind: KeyKind, transactions: usize) -> Workload {
+    Workload {
+        level,
+        kind,
+        transactions,
+        clients: 2 + rng.below(4),
+        keys: 1 + rng.below(4),
+        ops_max: 2 + rng.below(3),
+        unknown: *rng.pick(&[0, 0, 10, 30]),
+    }
 }
 
-/// Gives each transaction a random moment, so that the order of the events is no help to the search.
-fn shuffle(chance: &mut Chance, log: &mut [Logged]) {
-    for logged in log {
-        let moment = chance.below(100);
-        logged.span = (moment, moment);
+/// Gives each transaction a random time, so that the order of the events is no help to the search.
+fn shuffle(rng: &mut Chance, log: &mut [LoggedTransaction]) {
+    for transaction in log {
+        let time = rng.below(100);
+        transaction.span = (time, time);
     }
 }
 
@@ -59,21 +66,22 @@ fn shuffle(chance: &mut Chance, log: &mut [Logged]) {
 fn the_history_of_a_store_satisfies_its_level_and_is_decided_at_the_others() {
     let mut next_level_fails = BTreeMap::new();
     for seed in 0..6_000 {
-        let mut chance = Chance(seed);
-        let (level, kind) = (*chance.pick(&TIMELESS), *chance.pick(&KINDS));
-        let workload = workload(&mut chance, level, kind, 20);
-        let mut log = run(&mut chance, &workload);
-        if chance.percent(50) {
-            shuffle(&mut chance, &mut log);
+        let mut rng = Chance(seed);
+        let level = *rng.pick(&UNTIMED_LEVELS);
+        let kind = *rng.pick(&KINDS);
+        let workload = random_workload(&mut rng, level, kind, 20);
+        let mut log = run(&mut rng, &workload);
+        if rng.percent_chance(50) {
+            shuffle(&mut rng, &mut log);
         }
-        let report = judged(&log);
-        for other in TIMELESS {
+        let report = check_log(&log);
+        for other in UNTIMED_LEVELS {
             let verdict = report.verdict(other);
             assert!(verdict == Verdict::Holds || (other > level && verdict == Verdict::Fails), "{seed}: {report:?}");
             *next_level_fails.entry((level, other)).or_insert(0) += u32::from(verdict == Verdict::Fails);
         }
     }
-    for pair in TIMELESS.windows(2) {
+    for pair in UNTIMED_LEVELS.windows(2) {
         assert!(next_level_fails[&(pair[0], pair[1])] > 100, "the stores are too strong: {next_level_fails:?}");
     }
 }
@@ -81,16 +89,16 @@ fn the_history_of_a_store_satisfies_its_level_and_is_decided_at_the_others() {
 #[test]
 fn an_anomaly_among_serializable_transactions_is_named_and_nothing_else_is() {
     for seed in 0..6_000 {
-        let mut chance = Chance(seed);
-        let &(anomaly, shows_on, text) = chance.pick(&CATALOG);
-        let kind = *chance.pick(shows_on);
-        let workload = workload(&mut chance, Level::Serializable, kind, 10);
+        let mut rng = Chance(seed);
+        let &(anomaly, key_kinds, text) = rng.pick(&CATALOG);
+        let kind = *rng.pick(key_kinds);
+        let workload = random_workload(&mut rng, Level::Serializable, kind, 10);
         let mut log = parse(kind, text);
-        shuffle(&mut chance, &mut log);
-        log.extend(run(&mut chance, &workload));
-        let report = judged(&log);
-        assert_eq!(kinds(&report), [anomaly], "{seed}: {text}");
-        for level in TIMELESS {
+        shuffle(&mut rng, &mut log);
+        log.extend(run(&mut rng, &workload));
+        let report = check_log(&log);
+        assert_eq!(anomaly_kinds(&report), [anomaly], "{seed}: {text}");
+        for level in UNTIMED_LEVELS {
             assert_eq!(report.verdict(level), verdict(level < anomaly.rules_out()), "{seed}: {text}");
         }
     }
@@ -98,29 +106,33 @@ fn an_anomaly_among_serializable_transactions_is_named_and_nothing_else_is() {
 
 #[test]
 fn brute_force_confirms_which_levels_each_anomaly_rules_out() {
-    for (anomaly, shows_on, text) in CATALOG {
-        for (&kind, level) in shows_on.iter().flat_map(|kind| TIMELESS.map(|level| (kind, level))) {
-            assert_eq!(brute::satisfies(&parse(kind, text), level), level < anomaly.rules_out(), "{text} {level:?}");
+    for (anomaly, key_kinds, text) in CATALOG {
+        for (&kind, level) in key_kinds.iter().flat_map(|kind| UNTIMED_LEVELS.map(|level| (kind, level))) {
+            assert_eq!(
+                brute_force::satisfies(&parse(kind, text), level),
+                level < anomaly.rules_out(),
+                "{text} {level:?}"
+            );
         }
     }
 }
 
-/// Replaces what some reads found with the writes to their key up to some point, now and then with one left out.
-fn falsify(chance: &mut Chance, log: &mut [Logged], percent: u64) {
-    let writes: Vec<Op> = log.iter().flat_map(|logged| logged.ops.clone()).collect();
-    for logged in log {
-        for op in &mut logged.ops {
+/// Replaces the results of some reads with a random prefix of the key's writes, occasionally skipping one.
+fn corrupt_reads(rng: &mut Chance, log: &mut [LoggedTransaction], percent: u64) {
+    let writes: Vec<Op> = log.iter().flat_map(|transaction| transaction.ops.clone()).collect();
+    for transaction in log {
+        for op in &mut transaction.ops {
             let Op::Read(key, found) = op else { continue };
-            if !chance.percent(percent) {
+            if !rng.percent_chance(percent) {
                 continue;
             }
             found.clear();
-            for write in writes.iter().take(chance.below(writes.len() as u64 + 1) as usize) {
+            for write in writes.iter().take(rng.below(writes.len() as u64 + 1) as usize) {
                 if let Op::Write(written, value) = write
                     && written == key
-                    && chance.percent(90)
+                    && rng.percent_chance(90)
                 {
-                    apply(logged.kind, found, *value);
+                    apply(transaction.kind, found, *value);
                 }
             }
         }
@@ -129,58 +141,63 @@ fn falsify(chance: &mut Chance, log: &mut [Logged], percent: u64) {
 
 /// Transactions that each read from one snapshot and write without any check: the reads are all plausible, so the
 /// verdict often depends on the search.
-fn unchecked_snapshots(chance: &mut Chance, kind: KeyKind, transactions: u64) -> Vec<Logged> {
+fn unchecked_snapshots(rng: &mut Chance, kind: KeyKind, transactions: u64) -> Vec<LoggedTransaction> {
     let mut states = vec![BTreeMap::<u64, Vec<u64>>::new()];
     let mut log = Vec::new();
     for value in 0..transactions {
-        let (snapshot, mut state) = (chance.pick(&states).clone(), states[states.len() - 1].clone());
-        let (mut reads, mut writes) = (Vec::new(), Vec::new());
+        let snapshot = rng.pick(&states).clone();
+        let mut state = states[states.len() - 1].clone();
+        let mut reads = Vec::new();
+        let mut writes = Vec::new();
         for key in 0..4 {
-            if chance.percent(35) {
+            if rng.percent_chance(35) {
                 apply(kind, state.entry(key).or_default(), value);
                 writes.push(Op::Write(key, value));
-            } else if chance.percent(60) {
+            } else if rng.percent_chance(60) {
                 reads.push(Op::Read(key, snapshot.get(&key).cloned().unwrap_or_default()));
             }
         }
         states.push(state);
-        log.push(Logged { kind, ops: [reads, writes].concat(), end: Kind::Ok, span: (0, 0) });
+        log.push(LoggedTransaction { kind, ops: [reads, writes].concat(), completion: Kind::Ok, span: (0, 0) });
     }
     log
 }
 
-fn agrees_with_brute_force(kind: KeyKind) {
+fn assert_matches_brute_force(kind: KeyKind) {
     let mut by_levels_held = [0; 4];
-    let mut searched = 0;
+    let mut searched_count = 0;
     for seed in 0..4_000 {
-        let mut chance = Chance(seed);
-        let mut log = if chance.percent(40) {
-            unchecked_snapshots(&mut chance, kind, 5)
+        let mut rng = Chance(seed);
+        let mut log = if rng.percent_chance(40) {
+            unchecked_snapshots(&mut rng, kind, 5)
         } else {
-            let level = *chance.pick(&TIMELESS);
-            let workload = workload(&mut chance, level, kind, 5);
-            run(&mut chance, &workload)
+            let level = *rng.pick(&UNTIMED_LEVELS);
+            let workload = random_workload(&mut rng, level, kind, 5);
+            run(&mut rng, &workload)
         };
-        let percent = *chance.pick(&[0, 10, 30]);
-        falsify(&mut chance, &mut log, percent);
-        shuffle(&mut chance, &mut log);
-        let report = judged(&log);
-        let expected = TIMELESS.map(|level| brute::satisfies(&log, level));
-        assert_eq!(TIMELESS.map(|level| report.verdict(level)), expected.map(verdict), "{seed}: {log:?}");
+        let percent = *rng.pick(&[0, 10, 30]);
+        corrupt_reads(&mut rng, &mut log, percent);
+        shuffle(&mut rng, &mut log);
+        let report = check_log(&log);
+        let expected = UNTIMED_LEVELS.map(|level| brute_force::satisfies(&log, level));
+        assert_eq!(UNTIMED_LEVELS.map(|level| report.verdict(level)), expected.map(verdict), "{seed}: {log:?}");
         by_levels_held[expected.iter().filter(|&&holds| holds).count()] += 1;
-        searched += u32::from(matches!(kinds(&report)[..], [AnomalyKind::NoWriteOrder(_), ..]));
+        searched_count += u32::from(matches!(anomaly_kinds(&report)[..], [AnomalyKind::NoWriteOrder(_), ..]));
     }
-    assert!(by_levels_held.iter().all(|&count| count > 30) && searched > 30, "{by_levels_held:?} {searched}");
+    assert!(
+        by_levels_held.iter().all(|&count| count > 30) && searched_count > 30,
+        "{by_levels_held:?} {searched_count}"
+    );
 }
 
 #[test]
-fn lists_are_judged_as_by_trying_all_orders() {
-    agrees_with_brute_force(KeyKind::List);
+fn list_verdicts_match_brute_force() {
+    assert_matches_brute_force(KeyKind::List);
 }
 
 #[test]
-fn registers_are_judged_as_by_trying_all_orders() {
-    agrees_with_brute_force(KeyKind::Register);
+fn register_verdicts_match_brute_force() {
+    assert_matches_brute_force(KeyKind::Register);
 }
 
 #[test]
@@ -189,23 +206,23 @@ fn a_transaction_of_unknown_outcome_counts_only_if_it_was_seen_and_its_reads_nev
         ["wx1 info | rx", "wx1 info | rx1", "rx7 wx1 info | rx1", "rx wx1 fail | rx wx2", "wx1 wy1 info | rx ry"]
     {
         for kind in KINDS {
-            assert_eq!(kinds(&judged(&parse(kind, text))), [], "{text}");
+            assert_eq!(anomaly_kinds(&check_log(&parse(kind, text))), [], "{text}");
         }
     }
 }
 
 #[test]
-fn a_search_that_meets_a_limit_leaves_the_verdict_unknown() {
+fn a_search_that_exceeds_a_limit_leaves_the_verdict_unknown() {
     let history = record(&parse(KeyKind::Register, "wx1 | wx2 | rx1 | wy1 | wy2 | ry1"));
     assert_eq!(judge(&history, Level::Serializable, Limits::default()).verdict(Level::Serializable), Verdict::Holds);
-    for (limits, bound) in [
-        (Limits { steps: 0, ..Limits::default() }, Bound::Steps(0)),
-        (Limits { bytes: 0, ..Limits::default() }, Bound::Bytes(0)),
+    for (limits, limit) in [
+        (Limits { steps: 0, ..Limits::default() }, ExceededLimit::Steps(0)),
+        (Limits { bytes: 0, ..Limits::default() }, ExceededLimit::Bytes(0)),
     ] {
         let report = judge(&history, Level::Serializable, limits);
         assert_eq!(report.anomalies, []);
-        let unknown = Verdict::Unknown(bound);
-        assert_eq!(TIMELESS.map(|level| report.verdict(level)), [Verdict::Holds, unknown, unknown]);
+        let unknown = Verdict::Unknown(limit);
+        assert_eq!(UNTIMED_LEVELS.map(|level| report.verdict(level)), [Verdict::Holds, unknown, unknown]);
     }
 }
 
@@ -214,12 +231,12 @@ fn a_cycle_as_long_as_the_history_needs_no_deep_stack() {
     const LENGTH: u64 = 20_000;
     let link = |key: u64| {
         let ops = vec![Op::Read(key, vec![1]), Op::Write((key + 1) % LENGTH, 1)];
-        Logged { kind: KeyKind::Register, ops, end: Kind::Ok, span: (key, key) }
+        LoggedTransaction { kind: KeyKind::Register, ops, completion: Kind::Ok, span: (key, key) }
     };
     let history = record(&(0..LENGTH).map(link).collect::<Vec<_>>());
     let small_stack = std::thread::Builder::new().stack_size(128 << 10);
     let report =
         small_stack.spawn(move || judge(&history, Level::Serializable, Limits::default())).unwrap().join().unwrap();
-    assert_eq!(kinds(&report), [AnomalyKind::CircularFlow]);
+    assert_eq!(anomaly_kinds(&report), [AnomalyKind::CircularFlow]);
     assert!(matches!(&report.anomalies[0].evidence, Evidence::Cycle(cycle) if cycle.len() as u64 == LENGTH));
 }

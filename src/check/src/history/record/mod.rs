@@ -1,0 +1,320 @@
+//! Builds a history from its events, validating each one. Parsing files is up to the caller.
+
+mod initial_values;
+mod numeric_strings;
+
+use std::collections::BTreeMap;
+
+use super::error::{EVENTS_MAX, RecordError, RecordErrorKind};
+use super::initial::{InitialOp, KeyContext};
+use super::op::{Answer, Call, Datum, End, Key, Moment, Op, Value};
+
+pub use initial_values::InitialValueError;
+
+/// The operations of all clients, with their processes, keys and values interned in tables.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct History {
+    ops: Vec<Op>,
+    processes: Vec<String>,
+    keys: Vec<Datum>,
+    values: Vec<Datum>,
+    /// Indexed by key. Keys past the end start empty.
+    initial_ops: Vec<Vec<InitialOp>>,
+}
+
+impl History {
+    /// All operations in invocation order.
+    pub fn ops(&self) -> &[Op] {
+        &self.ops
+    }
+
+    /// The process names, indexed by [`Op::process`].
+    pub fn processes(&self) -> &[String] {
+        &self.processes
+    }
+
+    pub fn keys(&self) -> u32 {
+        u32::try_from(self.keys.len()).unwrap_or(u32::MAX)
+    }
+
+    pub fn key(&self, key: Key) -> &Datum {
+        self.keys.get(key.0 as usize).unwrap_or(&Datum::Nil)
+    }
+
+    pub fn value(&self, value: Value) -> &Datum {
+        self.values.get(value.0 as usize).unwrap_or(&Datum::Nil)
+    }
+
+    /// The value table, indexed by [`Value`].
+    pub fn values(&self) -> &[Datum] {
+        &self.values
+    }
+
+    pub fn key_context(&self, key: Key) -> KeyContext<'_> {
+        KeyContext {
+            values: &self.values,
+            initial_ops: self.initial_ops.get(key.0 as usize).map_or(&[], Vec::as_slice),
+        }
+    }
+
+    /// The value of a register before the first event.
+    pub fn initial_value(&self, key: Key) -> Value {
+        match self.key_context(key).initial_ops {
+            [InitialOp { call: Call::Write(value), .. }] => *value,
+            _ => Value::NIL,
+        }
+    }
+
+    /// Changes the names that explanations use for the processes. Two processes may share a name.
+    #[must_use]
+    pub fn renamed(mut self, rename: &dyn Fn(&str) -> String) -> Self {
+        for process in &mut self.processes {
+            *process = rename(process);
+        }
+        self
+    }
+
+    /// Returns the indices of each key's operations, in invocation order.
+    pub fn ops_by_key(&self) -> Vec<Vec<u32>> {
+        let mut by_key = vec![Vec::new(); self.keys.len()];
+        for (op, index) in self.ops.iter().zip(0..) {
+            by_key[op.key.0 as usize].push(index);
+        }
+        by_key
+    }
+}
+
+/// Jepsen's `:type`: an invocation, or one of three completions.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Kind {
+    Invoke,
+    /// The operation took effect.
+    Ok,
+    /// The operation did not take effect, and never will.
+    Fail,
+    /// The outcome is unknown, as after a timeout.
+    Info,
+}
+
+/// Jepsen's `:f`: a [`Call`] without its arguments.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Function {
+    Read,
+    Write,
+    Cas,
+    Append,
+    Acquire,
+    Release,
+    Enqueue,
+    Dequeue,
+}
+
+/// An invocation or a completion.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Event {
+    pub process: String,
+    pub kind: Kind,
+    pub function: Function,
+    /// [`Datum::Nil`] if the history has a single key. A completion may omit it.
+    pub key: Datum,
+    /// The argument or the result. A completion need not repeat the argument.
+    pub value: Datum,
+    /// A timestamp in any unit, only for display.
+    pub time: Option<u64>,
+}
+
+/// Builds a [`History`] one event at a time.
+#[derive(Clone, Debug)]
+pub struct Recorder {
+    history: History,
+    process_indices: BTreeMap<String, u32>,
+    key_indices: BTreeMap<Datum, u32>,
+    value_indices: BTreeMap<Datum, u32>,
+    /// For each process, the index of the operation that it is waiting for.
+    open_ops: Vec<Option<u32>>,
+    event_count: u32,
+    latest_time: u64,
+}
+
+impl Default for Recorder {
+    fn default() -> Self {
+        Self::new()
+    }
+}
+
+impl Recorder {
+    pub fn new() -> Self {
+        let history = History { values: vec![Datum::Nil], ..History::default() };
+        Self {
+            history,
+            process_indices: BTreeMap::new(),
+            key_indices: BTreeMap::new(),
+            value_indices: BTreeMap::from([(Datum::Nil, 0)]),
+            open_ops: Vec::new(),
+            event_count: 0,
+            latest_time: 0,
+        }
+    }
+
+    /// Records the next event, which is on the one-based `line` of the input.
+    ///
+    /// # Errors
+    /// Rejects an event that is malformed or can't follow the earlier ones.
+    pub fn take(&mut self, line: u32, event: Event) -> Result<(), RecordError> {
+        self.record_event(line, event).map_err(|kind| RecordError { line, kind })
+    }
+
+    /// Returns the call that `process` is waiting for, if any.
+    pub fn open_call(&self, process: &str) -> Option<Call> {
+        let open_op = self.open_ops[*self.process_indices.get(process)? as usize]?;
+        self.history.ops.get(open_op as usize).map(|op| op.call)
+    }
+
+    /// Returns the history. Operations that are still open stay pending.
+    pub fn finish(self) -> History {
+        self.history
+    }
+
+    fn record_event(&mut self, line: u32, event: Event) -> Result<(), RecordErrorKind> {
+        if self.event_count >= EVENTS_MAX {
+            return Err(RecordErrorKind::TooManyEvents);
+        }
+        let time = event.time.unwrap_or(self.latest_time);
+        let moment = Moment { place: self.event_count, time };
+        let process = self.intern_process(&event.process);
+        match (event.kind, self.open_ops[process as usize]) {
+            (Kind::Invoke, None) => self.invoke(line, process, moment, event)?,
+            (Kind::Invoke, Some(open_op)) => {
+                let op = &self.history.ops[open_op as usize];
+                let process = event.process;
+                let invocation_line = op.line;
+                let ended_as_info = op.ended.is_some();
+                return Err(if ended_as_info {
+                    RecordErrorKind::InvocationAfterInfo { process, invocation_line }
+                } else {
+                    RecordErrorKind::OverlappingInvocation { process, invocation_line }
+                });
+            }
+            (_, None) => return Err(RecordErrorKind::CompletionWithoutInvocation { process: event.process }),
+            (_, Some(open_op)) => self.complete(open_op, moment, event)?,
+        }
+        self.event_count += 1;
+        self.latest_time = time;
+        Ok(())
+    }
+
+    fn invoke(&mut self, line: u32, process: u32, invoked: Moment, event: Event) -> Result<(), RecordErrorKind> {
+        let call = self.parse_call(&event)?;
+        let key = Key(intern(&mut self.key_indices, &mut self.history.keys, event.key));
+        let index = u32::try_from(self.history.ops.len()).map_err(|_| RecordErrorKind::TooManyEvents)?;
+        self.history.ops.push(Op { process, key, call, end: End::Unknown, invoked, ended: None, line });
+        self.open_ops[process as usize] = Some(index);
+        Ok(())
+    }
+
+    fn complete(&mut self, open_op: u32, moment: Moment, event: Event) -> Result<(), RecordErrorKind> {
+        let op = self.history.ops[open_op as usize];
+        if op.ended.is_some() {
+            return Err(RecordErrorKind::CompletionWithoutInvocation { process: event.process });
+        }
+        let is_same_key = event.key == Datum::Nil || *self.history.key(op.key) == event.key;
+        if !is_same_key || !self.matches_invocation(op.call, &event) {
+            return Err(RecordErrorKind::MismatchedCompletion { process: event.process, invocation_line: op.line });
+        }
+        let completion = match event.kind {
+            Kind::Ok => End::Ok(self.parse_response(op.call, &event)?),
+            Kind::Fail => End::Failed,
+            Kind::Invoke | Kind::Info => End::Unknown,
+        };
+        let completed = &mut self.history.ops[open_op as usize];
+        completed.end = completion;
+        completed.ended = Some(moment);
+        if completion != End::Unknown {
+            self.open_ops[op.process as usize] = None;
+        }
+        Ok(())
+    }
+
+    /// Whether `event` can complete `call`. A completion may omit the written value.
+    fn matches_invocation(&self, call: Call, event: &Event) -> bool {
+        let is_omitted_or_equal = |value: Value| event.value == Datum::Nil || event.value == *self.history.value(value);
+        match (call, event.function) {
+            (Call::Read, Function::Read)
+            | (Call::Dequeue, Function::Dequeue)
+            | (Call::Acquire, Function::Acquire)
+            | (Call::Release, Function::Release) => true,
+            (Call::Write(value), Function::Write)
+            | (Call::Append(value), Function::Append)
+            | (Call::Enqueue(value), Function::Enqueue) => is_omitted_or_equal(value),
+            (Call::Cas { from, to }, Function::Cas) => match &event.value {
+                Datum::List(pair) => pair[..] == [self.history.value(from).clone(), self.history.value(to).clone()],
+                _ => true,
+            },
+            _ => false,
+        }
+    }
+
+    fn parse_call(&mut self, event: &Event) -> Result<Call, RecordErrorKind> {
+        let require_value =
+            |datum: &Datum| if *datum == Datum::Nil { Err(RecordErrorKind::MissingValue) } else { Ok(()) };
+        Ok(match event.function {
+            Function::Read => Call::Read,
+            Function::Acquire => Call::Acquire,
+            Function::Release => Call::Release,
+            Function::Dequeue => Call::Dequeue,
+            Function::Write => Call::Write(self.intern_value(&event.value)),
+            Function::Append => {
+                require_value(&event.value)?;
+                Call::Append(self.intern_value(&event.value))
+            }
+            Function::Enqueue => {
+                require_value(&event.value)?;
+                Call::Enqueue(self.intern_value(&event.value))
+            }
+            Function::Cas => match &event.value {
+                Datum::List(pair) if pair.len() == 2 => {
+                    Call::Cas { from: self.intern_value(&pair[0]), to: self.intern_value(&pair[1]) }
+                }
+                _ => return Err(RecordErrorKind::InvalidCasArguments),
+            },
+        })
+    }
+
+    fn parse_response(&mut self, call: Call, event: &Event) -> Result<Answer, RecordErrorKind> {
+        Ok(match call {
+            Call::Read | Call::Dequeue => Answer::Found(self.intern_value(&event.value)),
+            Call::Cas { .. } => match &event.value {
+                Datum::Bool(swapped) => Answer::Swapped(*swapped),
+                Datum::Nil | Datum::List(_) => Answer::Swapped(true),
+                Datum::Int(_) | Datum::Text(_) => return Err(RecordErrorKind::InvalidCasResult),
+            },
+            Call::Write(_) | Call::Append(_) | Call::Acquire | Call::Release | Call::Enqueue(_) => Answer::Done,
+        })
+    }
+
+    fn intern_value(&mut self, datum: &Datum) -> Value {
+        Value(intern(&mut self.value_indices, &mut self.history.values, datum.clone()))
+    }
+
+    fn intern_process(&mut self, name: &str) -> u32 {
+        if let Some(&index) = self.process_indices.get(name) {
+            return index;
+        }
+        let index = u32::try_from(self.history.processes.len()).unwrap_or(u32::MAX);
+        self.process_indices.insert(name.to_owned(), index);
+        self.history.processes.push(name.to_owned());
+        self.open_ops.push(None);
+        index
+    }
+}
+
+/// Returns the index of `datum` in `table`, adding it if it is new.
+fn intern(indices: &mut BTreeMap<Datum, u32>, table: &mut Vec<Datum>, datum: Datum) -> u32 {
+    if let Some(&index) = indices.get(&datum) {
+        return index;
+    }
+    let index = u32::try_from(table.len()).unwrap_or(u32::MAX);
+    table.push(datum.clone());
+    indices.insert(datum, index);
+    index
+}
