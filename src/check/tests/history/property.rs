@@ -159,6 +159,18 @@ fn a_pending_write_may_hide_another_without_changing_the_state() {
     assert!(is_linearizable(&history));
 }
 
+#[test]
+fn a_witness_never_refers_to_the_write_of_the_initial_value() {
+    let history = record_with_nil_and_zero_swapped(&[
+        event("a", Kind::Invoke, Function::Read, Datum::Nil),
+        event("a", Kind::Ok, Function::Read, Datum::Int(7)),
+    ]);
+    let report = judge(&history, &[Level::Linearizable], options_for(ModelKind::Register)).unwrap();
+    let Some(Verdict::Fails(witness)) = report.verdict(Level::Linearizable) else { panic!("{report:?}") };
+    assert!(witness.longest_prefix.is_empty());
+    assert_eq!(witness.stuck, None);
+}
+
 proptest! {
     #![proptest_config(config())]
 

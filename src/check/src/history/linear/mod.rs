@@ -92,7 +92,7 @@ pub enum Order {
     /// No linearization exists, and `order` is the longest prefix that the search found.
     Partial {
         order: Vec<u32>,
-        /// The operation with the next deadline, which could not be linearized.
+        /// The operation with the next deadline, or `None` if the search failed within the initial state.
         stuck: Option<u32>,
     },
     Unknown(ExceededLimit),
@@ -107,14 +107,13 @@ pub fn find_order<'h>(
 ) -> Order {
     let context = context.into();
     let pruned = context.prepend_initial(prune::prune(items, &Store::new(context.values, &[])));
-    let to_op_indices = |order: Vec<u32>| {
-        let indices = order.into_iter().map(|item| pruned[item as usize].op_index);
-        indices.filter(|&op| op != SearchItem::SYNTHETIC).collect()
-    };
+    // The items that set up the initial state are not part of the history.
+    let to_op_index = |item: u32| Some(pruned[item as usize].op_index).filter(|&op| op != SearchItem::SYNTHETIC);
+    let to_op_indices = |order: Vec<u32>| order.into_iter().filter_map(to_op_index).collect();
     match search_model(context.values, kind, &pruned, limits) {
         SearchResult::Order(order) => Order::Complete(to_op_indices(order)),
         SearchResult::Exhausted { longest, stuck } => {
-            Order::Partial { order: to_op_indices(longest), stuck: stuck.map(|item| pruned[item as usize].op_index) }
+            Order::Partial { order: to_op_indices(longest), stuck: stuck.and_then(to_op_index) }
         }
         SearchResult::GaveUp(limit) => Order::Unknown(limit),
     }
