@@ -1,4 +1,4 @@
-//! A course of one's own: starting it, serving it while it is written, and building its site.
+//! The commands for a host's course: creating it, previewing it while it is edited, and building its site.
 
 pub(crate) mod build;
 pub(crate) mod new;

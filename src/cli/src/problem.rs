@@ -25,8 +25,8 @@ impl From<history_formats::Problem> for Problem {
     }
 }
 
-impl From<site_generator::Problem> for Problem {
-    fn from(problem: site_generator::Problem) -> Self {
+impl From<site_generator::Error> for Problem {
+    fn from(problem: site_generator::Error) -> Self {
         Self(problem.to_string())
     }
 }

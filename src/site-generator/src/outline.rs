@@ -1,119 +1,173 @@
-//! What can be found in a lesson, in the order of its page: sections, plates and challenges, with their numbers, their
-//! addresses and what they say. The contents, the margin of a lesson and the search are made from it.
+//! Lists a lesson's sections, labs and challenges in page order, for the contents, the lesson's menu and the search.
 
-use course::{Block, Lesson, Practice};
+use course::{Block, Lesson, Practice, Section};
 use maud::{Markup, html};
 
-use super::chrome::{lower_figures, named, raw};
+use crate::components::text::{inline_markup, lesson_html};
 
-/// What a place is.
+pub(crate) const TAKEAWAYS_ANCHOR: &str = "to-take-away";
+pub(crate) const TAKEAWAYS_TITLE: &str = "To take away";
+pub(crate) const SOURCES_ANCHOR: &str = "further-reading";
+
+/// A part of a lesson that can be linked to.
+#[derive(Debug)]
+pub(crate) struct Item {
+    pub(crate) kind: Kind,
+    /// The element's id on the lesson's page.
+    pub(crate) anchor: String,
+    /// Such as `14.1`, `14·2` or `14·A`. Empty for the introduction and the closing sections.
+    pub(crate) number: String,
+    /// Plain text. Empty for a challenge.
+    pub(crate) title: String,
+    /// The searchable content, which excludes speaker notes, answers, hints and transcripts.
+    pub(crate) html: String,
+}
+
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum Kind {
-    /// The lesson's beginning, before its first section.
-    Head,
+pub(crate) enum Kind {
+    /// Everything before the first section.
+    Introduction,
     Section,
-    Plate,
+    /// A lab or a history exercise.
+    Figure,
     Challenge,
 }
 
-/// A place of a lesson.
-#[derive(Debug)]
-pub(super) struct Place {
-    pub(super) kind: Kind,
-    /// The id on the lesson's page.
-    pub(super) anchor: String,
-    /// Its number, such as `14.1`, `14·2` or `14·A`; the head and the sections that end the lesson have none.
-    pub(super) number: String,
-    /// Its title, plain text; a challenge has none.
-    pub(super) title: String,
-    /// What it says, as HTML. Speaker notes, answers, hints and the accounts that machines write are no part of it.
-    pub(super) text: String,
-}
+impl Item {
+    fn new(kind: Kind, anchor: &str, number: &str, title: &str, content: Markup) -> Self {
+        Self {
+            kind,
+            anchor: anchor.to_owned(),
+            number: number.replace('-', "·"),
+            title: title.to_owned(),
+            html: content.into_string(),
+        }
+    }
 
-impl Place {
-    /// What it is called where it is linked to.
-    pub(super) fn name(&self) -> String {
+    pub(crate) fn link_text(&self) -> String {
         let Self { number, title, .. } = self;
         match self.kind {
-            Kind::Head => title.clone(),
+            Kind::Introduction => title.clone(),
             Kind::Section => format!("{number} {title}").trim_start().to_owned(),
-            Kind::Plate => format!("Lab {number}: {title}"),
+            Kind::Figure => format!("Lab {number}: {title}"),
             Kind::Challenge => format!("Challenge {number}"),
         }
     }
 
-    /// The id of the plate that judges it, if it is a challenge.
-    pub(super) fn challenge_of(&self) -> Option<&str> {
+    /// Returns the id of the figure that this challenge belongs to, or `None` if this is not a challenge.
+    pub(crate) fn challenge_figure_id(&self) -> Option<&str> {
         self.anchor.strip_suffix("-challenge").filter(|_| self.kind == Kind::Challenge)
     }
 }
 
-/// The sections that end a lesson, by their anchors and titles.
-pub(super) const TO_TAKE_AWAY: (&str, &str) = ("to-take-away", "To take away");
-pub(super) const SOURCES: (&str, &str) = ("further-reading", "Sources");
-
-/// The places of a lesson.
-pub(super) fn places(lesson: &Lesson) -> Vec<Place> {
-    let place = |kind, anchor: &str, number: &str, title: &str, text: Markup| Place {
-        kind,
-        anchor: anchor.to_owned(),
-        number: number.replace('-', "·"),
-        title: title.to_owned(),
-        text: text.into_string(),
+pub(crate) fn items(lesson: &Lesson) -> Vec<Item> {
+    let introduction =
+        Item::new(Kind::Introduction, "text", "", &lesson.meta.title, html! { p { (lesson.meta.deck) } });
+    let mut builder = Builder {
+        lesson,
+        items: vec![introduction],
+        current_section: 0,
+        remaining_sections: lesson.page.sections.iter(),
     };
-    let meta = &lesson.meta;
-    let mut places = vec![place(Kind::Head, "text", "", &meta.title, html! { p { (meta.deck) } })];
-    // Where the text goes that is read now.
-    let mut here = 0;
-    let mut sections = lesson.page.sections.iter();
-    let mut letters = 'A'..;
     for block in &lesson.page.body {
-        let (id, number, title, caption, goal) = match block {
-            Block::Html(html) => {
-                let mut pieces = html.split("<h2 ");
-                places[here].text.push_str(&lower_figures(pieces.next().unwrap_or_default()));
-                for (piece, section) in pieces.zip(&mut sections) {
-                    let text = piece.split_once("</h2>").map_or("", |(_, text)| text);
-                    here = places.len();
-                    places.push(place(Kind::Section, &section.anchor, &section.number, &section.title, raw(text)));
-                }
-                continue;
-            }
-            Block::Predict(predict) => {
-                // Without its choices, most of which are false.
-                places[here].text.push_str(&html! { p { (raw(&predict.question)) } }.0);
-                continue;
-            }
-            Block::Worksheet(sheet) => {
-                let decisions = sheet.topics.iter().flat_map(|topic| &topic.decisions);
-                places[here]
-                    .text
-                    .push_str(&html! { @for one in decisions { p { (raw(&one.title)) " " (raw(&one.text)) } } }.0);
-                continue;
-            }
-            Block::Notes(_) => continue,
+        builder.add_block(block);
+    }
+    builder.add_closing_sections();
+    builder.items
+}
+
+/// Returns `14·A` for index 0 in lesson 14.
+pub(crate) fn challenge_number(lesson: &Lesson, index: usize) -> String {
+    let letter = ('A'..).nth(index).expect("a lesson has only a few challenges");
+    format!("{}·{letter}", lesson.meta.number)
+}
+
+struct Builder<'a> {
+    lesson: &'a Lesson,
+    items: Vec<Item>,
+    /// The index of the item that text is appended to.
+    current_section: usize,
+    remaining_sections: std::slice::Iter<'a, Section>,
+}
+
+impl Builder<'_> {
+    fn add_block(&mut self, block: &Block) {
+        match block {
+            Block::Html(html) => self.add_prose(html),
             Block::Lab(block) => {
                 let lab = &block.lab;
-                let goal = lab.challenge.as_ref().map(|challenge| &challenge.goal);
-                (&lab.id, &lab.number, &lab.title, &lab.caption, goal)
+                if let Some(challenge) = &lab.challenge {
+                    self.add_challenge(&lab.id, &challenge.goal);
+                }
+                self.items.push(Item::new(Kind::Figure, &lab.id, &lab.number, &lab.title, paragraph(&lab.caption)));
             }
             Block::Board(block) => {
-                let board = &block.board;
-                (&board.id, &board.number, &board.title, &board.caption, board.aim.as_ref().map(|aim| &aim.goal))
+                let exercise = &block.board;
+                if let Some(challenge) = &exercise.aim {
+                    self.add_challenge(&exercise.id, &challenge.goal);
+                }
+                let caption = paragraph(&exercise.caption);
+                self.items.push(Item::new(Kind::Figure, &exercise.id, &exercise.number, &exercise.title, caption));
             }
-        };
-        if let Some(goal) = goal {
-            let number = format!("{}·{}", meta.number, letters.next().unwrap_or_default());
-            places.push(place(Kind::Challenge, &format!("{id}-challenge"), &number, "", html! { p { (named(goal)) } }));
+            // The choices are omitted, because most of them are false.
+            Block::Predict(prediction) => self.append_text(html! { p { (lesson_html(&prediction.question)) } }),
+            Block::Worksheet(sheet) => {
+                for decision in sheet.topics.iter().flat_map(|topic| &topic.decisions) {
+                    self.append_text(html! { p { (lesson_html(&decision.title)) " " (lesson_html(&decision.text)) } });
+                }
+            }
+            Block::Notes(_) => {}
         }
-        places.push(place(Kind::Plate, id, number, title, html! { p { (named(caption)) } }));
     }
-    let takeaways = html! { @for takeaway in &meta.takeaways { p { (raw(takeaway)) } } };
-    let sources = html! { @for source in &meta.sources { p data-pagefind-weight="0.3" { (source.authors) ", " (source.title) ", " (source.venue) ". " (source.note) } } };
-    let closing =
-        |(anchor, title), text: Markup| (!text.0.is_empty()).then(|| place(Kind::Section, anchor, "", title, text));
-    let practice = places.iter().position(|place| place.anchor == Practice::ANCHOR).unwrap_or(places.len());
-    places.splice(practice..practice, closing(TO_TAKE_AWAY, takeaways));
-    places.extend(closing(SOURCES, sources));
-    places
+
+    fn append_text(&mut self, text: Markup) {
+        self.items[self.current_section].html.push_str(&text.into_string());
+    }
+
+    fn add_prose(&mut self, html: &str) {
+        let mut segments = html.split("<h2 ");
+        self.append_text(lesson_html(segments.next().unwrap_or_default()));
+        for (segment, section) in segments.zip(&mut self.remaining_sections) {
+            let body = segment.split_once("</h2>").map_or("", |(_heading, body)| body);
+            self.current_section = self.items.len();
+            self.items.push(Item::new(
+                Kind::Section,
+                &section.anchor,
+                &section.number,
+                &section.title,
+                lesson_html(body),
+            ));
+        }
+    }
+
+    fn add_challenge(&mut self, figure_id: &str, goal: &str) {
+        let index = self.items.iter().filter(|item| item.kind == Kind::Challenge).count();
+        let number = challenge_number(self.lesson, index);
+        self.items.push(Item::new(Kind::Challenge, &format!("{figure_id}-challenge"), &number, "", paragraph(goal)));
+    }
+
+    /// Adds the takeaways before the optional practice, and the sources after it.
+    fn add_closing_sections(&mut self) {
+        let meta = &self.lesson.meta;
+        if !meta.takeaways.is_empty() {
+            let content = html! { @for takeaway in &meta.takeaways { p { (lesson_html(takeaway)) } } };
+            let practice = self.items.iter().position(|item| item.anchor == Practice::ANCHOR);
+            let index = practice.unwrap_or(self.items.len());
+            self.items.insert(index, Item::new(Kind::Section, TAKEAWAYS_ANCHOR, "", TAKEAWAYS_TITLE, content));
+        }
+        if !meta.sources.is_empty() {
+            let content = html! {
+                @for source in &meta.sources {
+                    p data-pagefind-weight="0.3" {
+                        (source.authors) ", " (source.title) ", " (source.venue) ". " (source.note)
+                    }
+                }
+            };
+            self.items.push(Item::new(Kind::Section, SOURCES_ANCHOR, "", "Sources", content));
+        }
+    }
+}
+
+fn paragraph(text: &str) -> Markup {
+    html! { p { (inline_markup(text)) } }
 }

@@ -1,15 +1,28 @@
-//! The addresses by which pages link to each other, relative to the site's root.
+//! The paths by which pages link to each other, relative to the site's root, and the windows that links open in.
 
-pub(super) const PLAYGROUND: &str = "playground/";
-pub(super) const PRESENTER: &str = "presenter/";
-pub(super) const REPAIRS: &str = "repairs/";
-pub(super) const WHOLE_COURSE: &str = "whole-course/";
-pub(super) const WORKSHOPS: &str = "workshops/";
+pub(crate) const HOME: &str = "";
+pub(crate) const CONTENTS: &str = "contents/";
+pub(crate) const GLOSSARY: &str = "glossary/";
+pub(crate) const NOT_FOUND: &str = "404.html";
+pub(crate) const PLAYGROUND: &str = "playground/";
+pub(crate) const PRESENTER: &str = "presenter/";
+pub(crate) const REPAIRS: &str = "repairs/";
+pub(crate) const WHOLE_COURSE: &str = "whole-course/";
+pub(crate) const WORKSHOPS: &str = "workshops/";
 
-/// The folder of the frames of all editions.
-pub(super) const EMBED: &str = "embed/";
-/// The edition of frames that is written. Within one, a lab's run never changes: `tests/wasm` checks that.
-pub(super) const EDITION: &str = include_str!("../edition.txt").trim_ascii();
+/// The folder with the frames of all editions.
+pub(crate) const EMBED: &str = "embed/";
+/// The current edition of the frames. A lab's run never changes within an edition, which `tests/wasm` checks.
+pub(crate) const EDITION: &str = include_str!("../edition.txt").trim_ascii();
 
-/// The name of the presenter's window, as the target of a link.
-pub(super) const PRESENTER_WINDOW: &str = "cutset-presenter";
+// Values for a link's `target`.
+pub(crate) const PRESENTER_WINDOW: &str = "cutset-presenter";
+pub(crate) const PROJECTOR_WINDOW: &str = "cutset-room";
+
+pub(crate) fn repair(id: &str) -> String {
+    format!("{REPAIRS}{id}/")
+}
+
+pub(crate) fn frame(edition: u32, page_id: &str, lab_id: &str) -> String {
+    format!("{EMBED}{edition}/{page_id}/{lab_id}/")
+}

@@ -1,6 +1,6 @@
-//! The site of a course that is being written: it is written again after each save, and tells open pages so.
+//! The live preview of a course: rebuilds its site after each save, and signals open pages to reload.
 
-use std::fs;
+use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
 use std::sync::mpsc::{self, Receiver, RecvTimeoutError, Sender};
 use std::sync::{Arc, Mutex, PoisonError};
@@ -9,17 +9,16 @@ use std::time::{Duration, SystemTime};
 
 use course::Course;
 use serde::Serialize;
+use site_generator::{Mode, SearchWriter, SiteUrl, SiteWriter};
+use walkdir::{DirEntry, WalkDir};
 
 use super::workspace::Workspace;
 use crate::out;
 use crate::problem::Problem;
-use site_generator::{CourseWriter, SearchWriter, SiteUrl};
 
-const POLL: Duration = Duration::from_millis(60);
-/// How deep a course's files lie: `frames/EDITION/LESSON.md`.
-const DEPTH: usize = 3;
+const POLL_INTERVAL: Duration = Duration::from_millis(60);
 
-/// A site that follows its course's files until this is dropped.
+/// A site that is kept up to date with its course's files until this is dropped.
 pub(crate) struct Preview {
     workspace: Workspace,
     status: SharedStatus,
@@ -31,11 +30,13 @@ impl Drop for Preview {
     /// Waits until nothing writes to the workspace, which is removed next.
     fn drop(&mut self) {
         let _ = self.stop.send(());
-        self.threads.drain(..).for_each(|thread| drop(thread.join()));
+        for thread in self.threads.drain(..) {
+            let _ = thread.join();
+        }
     }
 }
 
-/// What `src/page/building.js` polls. The default has a page stop asking.
+/// The JSON that `src/page/building.js` polls. The default value makes a page stop polling.
 #[derive(Clone, Debug, Default, Serialize)]
 pub(crate) struct Status {
     /// Pages reload when it changes.
@@ -60,23 +61,31 @@ impl SharedStatus {
 impl Preview {
     /// Writes the site, or a page that lists the course's errors, and starts watching.
     pub(crate) fn start(dir: &Path, url: SiteUrl) -> Result<Self, Problem> {
-        let (workspace, mut writer) = Workspace::open(dir, url)?;
+        let (workspace, mut writer) = Workspace::create(dir, url, Mode::Draft)?;
+        writer.write_placeholder()?;
         let status = SharedStatus::default();
         status.update(|status| status.revision = new_revision());
-        let (to_index, courses) = mpsc::channel();
-        let search = writer.start_preview()?;
-        let indexer = thread::spawn(move || index(&search, &courses));
-        let mut watcher = Watcher { writer, status: status.clone(), to_index, said: Vec::new() };
-        let (dir, files) = (dir.to_owned(), snapshot(dir));
-        watcher.write();
-        let (stop, stopped) = mpsc::channel();
-        let watching = thread::spawn(move || watcher.watch(&dir, files, &stopped));
-        Ok(Self { workspace, status, stop, threads: vec![watching, indexer] })
+
+        let (index_queue, queued_courses) = mpsc::channel();
+        let search_writer = writer.search_writer();
+        let indexer_thread = thread::spawn(move || run_indexer(&search_writer, &queued_courses));
+
+        // The snapshot comes first, so that a save during the first build is noticed.
+        let snapshot = take_snapshot(dir);
+        let mut watcher = Watcher { writer, status: status.clone(), index_queue, printed_warnings: Vec::new() };
+        if let Err(error) = watcher.rebuild() {
+            watcher.report(&error);
+        }
+
+        let dir = dir.to_owned();
+        let (stop, stop_signal) = mpsc::channel();
+        let watcher_thread = thread::spawn(move || watcher.watch(&dir, snapshot, &stop_signal));
+        Ok(Self { workspace, status, stop, threads: vec![watcher_thread, indexer_thread] })
     }
 
     /// The folder to serve.
     pub(crate) fn site(&self) -> PathBuf {
-        self.workspace.site()
+        self.workspace.site_folder()
     }
 
     pub(crate) fn status(&self) -> SharedStatus {
@@ -85,86 +94,124 @@ impl Preview {
 }
 
 struct Watcher {
-    writer: CourseWriter,
+    writer: SiteWriter,
     status: SharedStatus,
-    to_index: Sender<Course>,
+    index_queue: Sender<Arc<Course>>,
     /// The warnings of the last good version, which are not printed again.
-    said: Vec<course::Problem>,
+    printed_warnings: Vec<course::Problem>,
 }
 
 impl Watcher {
     /// Polls, which works on every file system, including those that a container or WSL shares with its host.
-    fn watch(&mut self, dir: &Path, mut written: Snapshot, stopped: &Receiver<()>) {
-        let mut previous = written.clone();
-        while stopped.recv_timeout(POLL) == Err(RecvTimeoutError::Timeout) {
-            let current = snapshot(dir);
-            // Editors save in several steps, so the files have to stand still for a moment.
-            if current != written && current == previous {
-                written.clone_from(&current);
-                if self.write() {
-                    out::line("Updated");
+    fn watch(&mut self, dir: &Path, mut last_built: Snapshot, stop_signal: &Receiver<()>) {
+        let mut previous = last_built.clone();
+        while stop_signal.recv_timeout(POLL_INTERVAL) == Err(RecvTimeoutError::Timeout) {
+            let current = take_snapshot(dir);
+            // Editors save in several steps, so wait until two polls agree.
+            if current != last_built && current == previous {
+                last_built.clone_from(&current);
+                match self.rebuild() {
+                    Ok(()) => out::line("Updated"),
+                    Err(error) => self.report(&error),
                 }
             }
             previous = current;
         }
     }
 
-    /// Writes the site again, or reports why not. Returns whether it could.
-    fn write(&mut self) -> bool {
-        let (course, has_changed) = match self.writer.preview() {
-            Ok(written) => written,
-            Err(problem) => {
-                let problems: Vec<String> = problem.to_string().lines().map(str::to_owned).collect();
-                let (count, plural) = (problems.len(), if problems.len() == 1 { "" } else { "s" });
-                out::complain(format_args!("{problem}\n{count} error{plural}. Pages update once the course has none"));
-                self.status.update(|status| status.problems = problems);
-                return false;
-            }
-        };
+    fn rebuild(&mut self) -> Result<(), site_generator::Error> {
+        let course = Arc::new(self.writer.read_course()?);
+        let pages = self.writer.write(&course)?;
         self.status.update(|status| {
             status.problems.clear();
-            status.revision = if has_changed { new_revision() } else { status.revision };
+            if pages.changed_count() > 0 {
+                status.revision = new_revision();
+            }
         });
-        for warning in course.warnings.iter().filter(|warning| !self.said.contains(warning)) {
+        for warning in course.warnings.iter().filter(|warning| !self.printed_warnings.contains(warning)) {
             out::complain(format_args!("warning: {warning}"));
         }
-        self.said.clone_from(&course.warnings);
-        // The indexer has ended only if it panicked, which it has said.
-        let _ = self.to_index.send(course);
-        self.writer.compress_preview().unwrap_or_else(out::complain);
-        true
+        self.printed_warnings.clone_from(&course.warnings);
+
+        // Sending fails only if the indexer has panicked, and that has already been printed.
+        let _ = self.index_queue.send(Arc::clone(&course));
+        // The new pages are already being served, so a failure here doesn't fail the rebuild.
+        self.writer.finish(&course, &pages).unwrap_or_else(out::complain);
+        Ok(())
+    }
+
+    /// Shows an error in the terminal and on the open pages.
+    fn report(&self, error: &site_generator::Error) {
+        let problems: Vec<String> = error.to_string().lines().map(str::to_owned).collect();
+        let count = problems.len();
+        let noun = if count == 1 { "error" } else { "errors" };
+        out::complain(format_args!("{error}\n{count} {noun}. Pages update once the course has none"));
+        self.status.update(|status| status.problems = problems);
     }
 }
 
-/// Indexes each version for the search, and skips those that a later one has replaced. No save waits for it.
-fn index(search: &SearchWriter, courses: &Receiver<Course>) {
-    while let Ok(course) = courses.recv() {
-        search.write_draft(&courses.try_iter().last().unwrap_or(course)).unwrap_or_else(out::complain);
+/// Keeps the search index up to date. If several versions are queued, only the latest is indexed.
+fn run_indexer(search_writer: &SearchWriter, queue: &Receiver<Arc<Course>>) {
+    while let Ok(course) = queue.recv() {
+        let latest = queue.try_iter().last().unwrap_or(course);
+        search_writer.write_draft(&latest).unwrap_or_else(out::complain);
     }
 }
 
 /// Returns a revision that no earlier run of the server has had.
 fn new_revision() -> Option<u128> {
-    SystemTime::UNIX_EPOCH.elapsed().ok().map(|since| since.as_millis())
+    SystemTime::UNIX_EPOCH.elapsed().ok().map(|elapsed| elapsed.as_millis())
 }
 
-/// The path, size and time of each file that a course can be read from.
-type Snapshot = Vec<(PathBuf, u64, Option<SystemTime>)>;
+/// The size and modification time of each file that a course can be read from.
+type Snapshot = BTreeMap<PathBuf, (u64, Option<SystemTime>)>;
 
-fn snapshot(dir: &Path) -> Snapshot {
-    let mut found = Snapshot::new();
-    let mut folders = vec![(dir.to_owned(), 1)];
-    while let Some((folder, depth)) = folders.pop() {
-        for path in fs::read_dir(&folder).into_iter().flatten().flatten().map(|entry| entry.path()) {
-            let name = path.file_name().unwrap_or_default().to_string_lossy();
-            let Some(about) = fs::metadata(&path).ok().filter(|_| !name.starts_with('.')) else { continue };
-            if about.is_dir() && (depth == 1 || depth < DEPTH && folder.ends_with("frames")) {
-                folders.push((path, depth + 1));
-            } else if name.ends_with(".md") || name.ends_with(".toml") {
-                found.push((path, about.len(), about.modified().ok()));
-            }
+/// Skips unreadable files, because they can disappear in the middle of a save.
+fn take_snapshot(dir: &Path) -> Snapshot {
+    let entries = WalkDir::new(dir).follow_links(true).min_depth(1).into_iter().filter_entry(is_watched);
+    let mut snapshot = Snapshot::new();
+    for entry in entries.flatten() {
+        if let Ok(metadata) = entry.metadata()
+            && !metadata.is_dir()
+        {
+            snapshot.insert(entry.into_path(), (metadata.len(), metadata.modified().ok()));
         }
     }
-    found.sort();
-    found
+    snapshot
+}
+
+/// A course's files are at most one folder deep, except for `frames/EDITION/LESSON.md`.
+fn is_watched(entry: &DirEntry) -> bool {
+    let name = entry.file_name().to_string_lossy();
+    if name.starts_with('.') {
+        false
+    } else if entry.file_type().is_dir() {
+        let is_in_frames = entry.path().parent().is_some_and(|parent| parent.ends_with("frames"));
+        entry.depth() == 1 || (entry.depth() == 2 && is_in_frames)
+    } else {
+        name.ends_with(".md") || name.ends_with(".toml")
+    }
+}
+
+#[cfg(all(test, unix))]
+mod tests {
+    use std::fs;
+    use std::os::unix::fs::symlink;
+
+    use super::*;
+
+    #[test]
+    fn only_course_files_are_watched_and_symlinks_are_followed() {
+        let folder = tempfile::tempdir().unwrap();
+        let dir = folder.path();
+        for file in ["course.toml", "frames/1/a.md", "lessons/a.md", "lessons/a.png", ".drafts/b.md", "site/x/c.md"] {
+            fs::create_dir_all(dir.join(file).parent().unwrap()).unwrap();
+            fs::write(dir.join(file), "").unwrap();
+        }
+        symlink(dir.join(".drafts"), dir.join("linked")).unwrap();
+        symlink(dir.join("missing"), dir.join("broken.md")).unwrap();
+
+        let watched: Vec<PathBuf> = take_snapshot(dir).into_keys().collect();
+        assert_eq!(watched, ["course.toml", "frames/1/a.md", "lessons/a.md", "linked/b.md"].map(|file| dir.join(file)));
+    }
 }

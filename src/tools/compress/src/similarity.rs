@@ -2,36 +2,46 @@
 
 use std::collections::HashMap;
 
-/// How much of its weight a piece keeps with each further piece that is placed after it.
+/// The factor by which a placed piece's influence shrinks each time another piece is placed.
 const DECAY: f64 = 0.7;
 
 /// Returns the indexes of the pieces, ordered so that each resembles those just before it. The first stays first.
 ///
-/// It is greedy: the next piece is the one with the highest Jaccard similarity to the latest ones, by runs of four bytes.
+/// It is greedy: the next piece is the one with the highest Jaccard similarity to the latest ones, measured on
+/// 4-grams (runs of four bytes).
 pub fn order_by_similarity(pieces: &[&[u8]]) -> Vec<usize> {
     let grams: Vec<Vec<&[u8]>> = pieces.iter().map(|piece| distinct_four_grams(piece)).collect();
-    let mut pieces_with: HashMap<&[u8], Vec<usize>> = HashMap::new();
-    for (piece, own) in grams.iter().enumerate() {
-        for gram in own {
-            pieces_with.entry(gram).or_default().push(piece);
+    let mut pieces_by_gram: HashMap<&[u8], Vec<usize>> = HashMap::new();
+    for (piece, piece_grams) in grams.iter().enumerate() {
+        for gram in piece_grams {
+            pieces_by_gram.entry(gram).or_default().push(piece);
         }
     }
-    let (mut order, mut unplaced) = (Vec::new(), Vec::from_iter(0..pieces.len()));
-    let (mut shared, mut best) = (vec![0.0; pieces.len()], 0);
+
+    let mut order = Vec::new();
+    let mut unplaced = Vec::from_iter(0..pieces.len());
+    // For each piece, the decayed number of 4-grams that it shares with the placed pieces.
+    let mut overlaps = vec![0.0; pieces.len()];
+    let mut best_index = 0;
     while !unplaced.is_empty() {
-        let latest = unplaced.remove(best);
+        let latest = unplaced.remove(best_index);
         order.push(latest);
-        for count in &mut shared {
-            *count *= DECAY;
+        for overlap in &mut overlaps {
+            *overlap *= DECAY;
         }
-        for &piece in grams[latest].iter().flat_map(|gram| &pieces_with[gram]) {
-            shared[piece] += 1.0;
+        for &piece in grams[latest].iter().flat_map(|gram| &pieces_by_gram[gram]) {
+            overlaps[piece] += 1.0;
         }
-        let similarity = |place: &usize| {
-            let (shared, size) = (shared[unplaced[*place]], grams[unplaced[*place]].len() as f64);
-            shared / (1.0 + grams[latest].len() as f64 + size - shared.min(size))
+        let similarity = |index: usize| {
+            let piece = unplaced[index];
+            let overlap = overlaps[piece];
+            let gram_count = grams[piece].len() as f64;
+            overlap / (1.0 + grams[latest].len() as f64 + gram_count - overlap.min(gram_count))
         };
-        best = (0..unplaced.len()).min_by(|a, b| similarity(b).total_cmp(&similarity(a))).unwrap_or_default();
+        // A reversed `min_by` picks the first of several equally good pieces, whereas `max_by` would pick the last.
+        best_index = (0..unplaced.len())
+            .min_by(|&left, &right| similarity(right).total_cmp(&similarity(left)))
+            .unwrap_or_default();
     }
     order
 }

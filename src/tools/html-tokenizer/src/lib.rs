@@ -1,11 +1,11 @@
-//! Reads HTML as a browser does, token by token.
+//! A non-generic wrapper around html5gum's HTML tokenizer.
 //!
-//! The tokenizer is generic, so it is compiled with whoever names it. It is named here, in a crate that every profile
-//! optimises: within `cutset`, it would take seconds after each edit of a lesson.
+//! Generic code gets the optimisation level of the crate that instantiates it, and this crate is optimised in every
+//! profile. Inside the unoptimised `site-generator`, tokenizing would take seconds after each edit of a lesson.
 
 pub use html5gum::{StartTag, Token};
 
-/// The tokens of a text, and what is wrong with it as tokens among them.
+/// Tokenizes HTML. Syntax errors appear in the stream as [`Token::Error`].
 pub fn tokens(html: &str) -> Box<dyn Iterator<Item = Token> + '_> {
     Box::new(html5gum::Tokenizer::new(html).map(|Ok(token)| token))
 }

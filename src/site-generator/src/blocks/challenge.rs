@@ -1,0 +1,66 @@
+//! A challenge is a task in a lab that the simulator checks.
+
+use labs::{Challenge, Lab};
+use maud::{Markup, PreEscaped, html};
+
+use crate::components::format::pluralise;
+use crate::components::icons::icon;
+use crate::components::text::inline_markup;
+
+/// Renders the goals, the hints and the fault budget.
+pub(super) fn render(lab: &Lab, challenge: &Challenge, number: &str) -> Markup {
+    let title_id = format!("{}-challenge", lab.id);
+    html! {
+        section.challenge aria-labelledby=(title_id) data-challenge=(lab.id) {
+            p.challenge-k { "Challenge " (number) span.was-passed data-was-passed hidden { (icon("ok")) "passed" } }
+            div {
+                h3 id=(title_id) { a href={ "#" (title_id) } { (inline_markup(&challenge.goal)) } }
+                ul.goals data-part="goals" {
+                    @for goal in &challenge.goals { li { span.todo {} span { (inline_markup(&goal.text)) } output {} } }
+                }
+                p.challenge-verdict data-part="verdict" role="status" {}
+                div.challenge-trace data-part="trace" aria-live="polite" {}
+                div.challenge-do.needs-script {
+                    a.btn.is-main href={ "#" (lab.id) } { "To the lab" }
+                    button.btn type="button" data-do="hint" disabled { "Show a hint" }
+                    button.btn.is-quiet type="button" data-do="solution" disabled { "Watch a solution" }
+                    button.btn.is-quiet type="button" data-do="reset" disabled { "Start again" }
+                }
+            }
+            div.side {
+                p data-part="budget" {
+                    @match challenge.fault_budget {
+                        0 => "You can pass without breaking anything.",
+                        budget => {
+                            "You can cause " (pluralise(budget as usize, "fault"))
+                            ". Sending requests and undoing faults are free."
+                        }
+                    }
+                }
+                div data-part="hints" aria-live="polite" {
+                    @for (index, hint) in challenge.hints.iter().enumerate() {
+                        div.hint.no-script {
+                            details {
+                                summary { "Hint " (index + 1) " of " (challenge.hints.len()) }
+                                p { (inline_markup(hint)) }
+                            }
+                        }
+                    }
+                }
+                p.needs-script {
+                    "Watching a solution costs nothing. It plays in your lab, and you can start again at any point."
+                }
+            }
+        }
+    }
+}
+
+/// Collapses the discussion of the solution until the reader passes the challenge or opens it.
+pub(super) fn debrief(figure_id: &str, prose: &str) -> Markup {
+    html! {
+        details.recall.debrief data-debrief=(figure_id) {
+            summary { "The solution, and what it shows" }
+            (PreEscaped(prose))
+        }
+    }
+}

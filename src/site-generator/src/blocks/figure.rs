@@ -1,0 +1,53 @@
+//! Labs and history exercises as they look before any script runs. `viz` does the drawing.
+
+use std::collections::BTreeSet;
+
+use course::LabBlock;
+use labs::{Board, Lab, LessonText, link};
+use maud::{Markup, PreEscaped, html};
+
+use crate::components::context::Context;
+use crate::components::text::replace_subscripts;
+use crate::error::Error;
+
+/// Renders a lab's poster, with its caption, its transcript, and the data that `boot.js` needs to start it.
+pub(super) fn lab(context: &Context, block: &LabBlock) -> Result<Markup, Error> {
+    poster(context, &block.opening(), block, viz::LessonMarkup::default())
+}
+
+/// Renders the home page's lab, which contains the course's title and `buttons`.
+pub(crate) fn hero_lab(context: &Context, block: &LabBlock, buttons: &Markup) -> Result<Markup, Error> {
+    let course = context.course;
+    let course_title = if context.is_cutset() { "" } else { &course.title };
+    let extras =
+        viz::LessonMarkup { links: &buttons.0, course_title, promise: &course.home.deck, ..Default::default() };
+    poster(context, &block.lab, block, extras)
+}
+
+fn poster(context: &Context, lab: &Lab, block: &LabBlock, extras: viz::LessonMarkup<'_>) -> Result<Markup, Error> {
+    let limitations = replace_subscripts(&block.leaves_out);
+    let markup = viz::LessonMarkup { control_row: &block.row, model_limitations: &limitations, ..extras };
+    let poster = context.cache.poster(&context.path, lab, &block.lesson_text, markup)?;
+    Ok(html! {
+        div.place {
+            // Without JavaScript, a link to a moment of the run scrolls to one of these.
+            @for time in &block.linked { span id=(link::moment(&block.lab.id, *time)) {} }
+            (PreEscaped(poster))
+        }
+    })
+}
+
+/// Renders a history exercise. If a prediction asks about it first, its verdicts start out hidden.
+pub(crate) fn history_exercise(exercise: &Board, prediction_id: Option<&str>) -> Markup {
+    html! { div.place { (PreEscaped(viz::render_history_figure(exercise, prediction_id))) } }
+}
+
+/// Returns the WASM chunks for a lab's protocol, scene and drawings.
+pub(crate) fn wasm_chunks(lab: &Lab, lesson_text: &LessonText) -> BTreeSet<&'static str> {
+    let mut chunks = BTreeSet::from([lab.scenario.protocol.name()]);
+    chunks.extend(lesson_text.stake.scene_chunk());
+    if viz::has_drawings(lab, lesson_text) {
+        chunks.insert("drawings");
+    }
+    chunks
+}

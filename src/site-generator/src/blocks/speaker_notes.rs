@@ -1,0 +1,22 @@
+//! Notes for a presenter. A lesson hides them until its *Speaker notes* box is ticked.
+
+use course::SpeakerNotes;
+use maud::{Markup, html};
+
+use crate::components::text::lesson_html;
+
+pub(crate) fn render(notes: &SpeakerNotes) -> Markup {
+    html! {
+        aside.speaker role="note" {
+            b { (notes.minutes) " min" }
+            @for (label, text) in [("Ask", &notes.ask), ("Show", &notes.show), ("Mind", &notes.warn)] {
+                @if !text.is_empty() { p { b { (label) } " " (lesson_html(text)) } }
+            }
+        }
+    }
+}
+
+/// Renders the one idea that the presenter should get across with the next lab.
+pub(super) fn lab_point(html: &str) -> Markup {
+    html! { p.speaker { b { "The point " } (lesson_html(html)) } }
+}

@@ -1,0 +1,170 @@
+//! Wraps a page's body in an HTML document.
+
+use std::collections::BTreeSet;
+
+use maud::{DOCTYPE, Markup, html};
+
+use super::context::Context;
+use super::icons;
+use crate::assets::bundles;
+use crate::paths;
+use crate::urls::SiteUrl;
+use crate::util::files;
+
+/// Set in a `<meta>` tag, so that it applies on any host. It lacks `frame-ancestors`, which only works in a header.
+pub(crate) const CONTENT_SECURITY_POLICY: &str = "default-src 'none'; script-src 'self' 'wasm-unsafe-eval'; \
+    style-src 'self'; img-src 'self' data:; font-src 'self'; connect-src 'self'; worker-src 'self'; \
+    manifest-src 'self'; base-uri 'none'; form-action 'none'";
+
+/// Fonts that the first screen needs.
+pub(crate) const PRELOADED_FONTS: [&str; 3] =
+    ["fonts/serif-display.woff2", "fonts/serif-text.woff2", "fonts/sans.woff2"];
+
+/// The facts about a page that its `<head>` and `<body>` tags depend on.
+pub(crate) struct PageMeta<'a> {
+    pub(crate) title: String,
+    pub(crate) description: &'a str,
+    /// Whether search engines may list the page.
+    pub(crate) is_indexed: bool,
+    pub(crate) has_labs: bool,
+    /// The WASM chunks that the page needs, besides those that every lab can load.
+    pub(crate) chunks: BTreeSet<&'a str>,
+    pub(crate) body_class: Option<&'static str>,
+    pub(crate) lesson_id: Option<&'a str>,
+}
+
+impl<'a> PageMeta<'a> {
+    /// Describes a page that has only text.
+    pub(crate) fn new(context: &Context, name: &str, description: &'a str) -> Self {
+        Self {
+            title: format!("{name} · {}", context.course.title),
+            description,
+            is_indexed: true,
+            has_labs: false,
+            chunks: BTreeSet::new(),
+            body_class: None,
+            lesson_id: None,
+        }
+    }
+}
+
+pub(crate) fn render(context: &Context, page: &PageMeta, body: &Markup) -> String {
+    let Context { links, url, assets, .. } = context;
+    let page_url = url.join(&context.path);
+    let needs_wasm = page.has_labs || !page.chunks.is_empty();
+    let markup = html! {
+        (DOCTYPE)
+        html lang="en" {
+            head {
+                meta charset="utf-8";
+                meta http-equiv="Content-Security-Policy" content=(CONTENT_SECURITY_POLICY);
+                meta name="viewport" content="width=device-width, initial-scale=1";
+                title { (page.title) }
+                // This comes before the scripts, which may read it immediately.
+                @if !assets.search_js.is_empty() { meta name="search" content=(links.to(&assets.search_js)); }
+                // With a policy in a `<meta>` tag, Chromium preloads nothing past a script until it has arrived.
+                link rel="preload" href=(links.to(&assets.style_css)) as="style";
+                @if page.lesson_id.is_none() { link rel="preload" href=(links.to(&assets.pages_css)) as="style"; }
+                @if needs_wasm { script type="module" data-boot src=(links.to(&assets.boot_js)) {} }
+                script src=(links.to(&assets.page_js)) defer {}
+                script src=(links.to(&assets.theme_js)) {}
+                // Fonts come later, because on a slow connection they would delay the styles, and so the text.
+                @for font in PRELOADED_FONTS {
+                    link rel="preload" href=(links.to(font)) as="font" type="font/woff2" crossorigin;
+                }
+                link rel="stylesheet" href=(links.to(&assets.style_css));
+                @if page.lesson_id.is_none() { link rel="stylesheet" href=(links.to(&assets.pages_css)); }
+                link rel="stylesheet" href=(links.to(&assets.print_css)) media="print";
+                meta name="description" content=(page.description);
+                meta name="theme-color" media="(prefers-color-scheme: light)" content="#F6F4EF";
+                meta name="theme-color" media="(prefers-color-scheme: dark)" content="#0E141B";
+                meta name="color-scheme" content="light dark";
+                @if page.is_indexed {
+                    link rel="canonical" href=(page_url);
+                    meta property="og:url" content=(page_url);
+                } @else {
+                    meta name="robots" content="noindex";
+                }
+                @if context.path == paths::NOT_FOUND { meta name="base" content=(url.base_path()); }
+                (link_preview_tags(context, page))
+                link rel="icon" href=(links.to("favicon.svg")) type="image/svg+xml";
+                link rel="icon" href=(links.to("icons/icon-32.png")) sizes="32x32" type="image/png";
+                link rel="apple-touch-icon" href=(links.to("icons/icon-180.png"));
+                link rel="manifest" href=(links.to("manifest.webmanifest"));
+                @if needs_wasm {
+                    (wasm_meta_tags(context, &page.chunks))
+                    meta name="site-root" content=(links.to(paths::HOME)) data-edition=(paths::EDITION);
+                }
+                @if page.has_labs {
+                    meta name="projector-js" content=(context.bundle_url(&bundles::PROJECTOR, "projector.js"));
+                }
+                // The presenter's page has its own script, and takes no seat in the room.
+                @if context.path != paths::PRESENTER {
+                    meta name="room-js" content=(context.bundle_url(&bundles::ROOM, "guest.js"));
+                }
+                script type="module" src=(links.to(&assets.offline_js)) {}
+                @if let Some(script) = &assets.live_reload_js { script type="module" src=(links.to(script)) {} }
+            }
+            body class=[page.body_class] data-lesson=[page.lesson_id] {
+                (icons::sprite())
+                @if page.has_labs { (viz::render_shared_templates()) }
+                (body)
+            }
+        }
+    };
+    with_content_digest(&markup.into_string(), url)
+}
+
+/// The Open Graph and Twitter tags, which other sites read to show a preview of a link.
+fn link_preview_tags(context: &Context, page: &PageMeta) -> Markup {
+    let image = page.lesson_id.and_then(|id| context.assets.preview_images.get(id));
+    let (image_file, image_alt) = match image {
+        Some(image) => (image.file.as_str(), image.alt.as_str()),
+        None => ("social.png", "Five machines in a ring, cut in two by one line."),
+    };
+    let image_url = context.url.join(image_file);
+    html! {
+        meta property="og:type" content=(if page.lesson_id.is_some() { "article" } else { "website" });
+        meta property="og:site_name" content=(context.course.title);
+        meta property="og:title" content=(page.title);
+        meta property="og:description" content=(page.description);
+        meta property="og:image" content=(image_url);
+        meta property="og:image:width" content="1200";
+        meta property="og:image:height" content="630";
+        meta property="og:image:alt" content=(image_alt);
+        meta name="twitter:card" content="summary_large_image";
+        meta name="twitter:title" content=(page.title);
+        meta name="twitter:description" content=(page.description);
+        meta name="twitter:image" content=(image_url);
+    }
+}
+
+/// The tags in which `boot.js` finds the app and the page's chunks. Empty until the app is compiled.
+pub(crate) fn wasm_meta_tags(context: &Context, chunks: &BTreeSet<&str>) -> Markup {
+    let Context { links, assets, .. } = context;
+    let is_needed = |chunk: &str| {
+        matches!(chunk, "controls" | "details" | "menus" | "remote" | "attack_worker")
+            || chunk.starts_with("tab_")
+            || chunks.contains(chunk.trim_end_matches("_queries"))
+    };
+    html! {
+        @if !assets.app_js.is_empty() {
+            meta name="app-js" content=(links.to(&assets.app_js));
+            meta name="app-wasm" content=(links.to(&assets.app_wasm));
+            meta name="attack-worker" content=(context.bundle_url(&bundles::ATTACK, "worker.js"));
+            @for (chunk, files) in assets.chunks.iter().filter(|(chunk, _)| is_needed(chunk)) {
+                @let urls: Vec<String> = files.iter().map(|file| links.to(file)).collect();
+                meta name={ "app-" (chunk) } content=(urls.join(" "));
+            }
+        }
+    }
+}
+
+/// Adds a digest of the page to its head, as `<meta name="edition">`. The site's URL doesn't affect the digest.
+///
+/// An open page uses it to detect that a newer version changes its text, and the service worker uses it to recognise
+/// the page even if a proxy has modified it.
+pub(crate) fn with_content_digest(html: &str, url: &SiteUrl) -> String {
+    let digest = files::digest(html.replace(&url.join(""), "").as_bytes());
+    html.replacen("</head>", &format!("<meta name=\"edition\" content=\"{digest}\"></head>"), 1)
+}

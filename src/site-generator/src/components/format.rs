@@ -1,0 +1,74 @@
+//! Formats numbers, times and words as plain text.
+
+/// Formats the number of a part. The largest symbol is X.
+pub(crate) fn roman_numeral(number: usize) -> String {
+    let mut rest = number;
+    let mut text = String::new();
+    for (value, numeral) in [(10, "X"), (9, "IX"), (5, "V"), (4, "IV"), (1, "I")] {
+        while rest >= value {
+            text.push_str(numeral);
+            rest -= value;
+        }
+    }
+    text
+}
+
+/// Spells out a number up to 28, with "no" for zero. Larger numbers stay digits.
+pub(crate) fn number_word(number: usize) -> String {
+    const WORDS: &str = "no one two three four five six seven eight nine ten eleven twelve thirteen fourteen \
+        fifteen sixteen seventeen eighteen nineteen twenty twenty-one twenty-two twenty-three \
+        twenty-four twenty-five twenty-six twenty-seven twenty-eight";
+    WORDS.split(' ').nth(number).map_or_else(|| number.to_string(), str::to_owned)
+}
+
+/// Formats a count with its noun: "1 lab", "3 labs".
+pub(crate) fn pluralise(number: usize, noun: &str) -> String {
+    format!("{number} {noun}{}", if number == 1 { "" } else { "s" })
+}
+
+pub(crate) fn capitalise(word: &str) -> String {
+    let mut chars = word.chars();
+    chars.next().map_or_else(String::new, |first| first.to_uppercase().chain(chars).collect())
+}
+
+/// Returns "40 min", "3 h" or "4 h 06 min".
+pub(crate) fn format_minutes(minutes: u32) -> String {
+    match (minutes / 60, minutes % 60) {
+        (0, minutes) => format!("{minutes} min"),
+        (hours, 0) => format!("{hours} h"),
+        (hours, minutes) => format!("{hours} h {minutes:02} min"),
+    }
+}
+
+/// Formats a moment in a run: "2500 ms", or "12 s" for whole seconds from ten on.
+pub(crate) fn format_moment(time: sim::Time) -> String {
+    let micros = time.0;
+    if micros >= 10_000_000 && micros.is_multiple_of(1_000_000) {
+        format!("{} s", micros / 1_000_000)
+    } else {
+        format!("{} ms", micros / 1_000)
+    }
+}
+
+/// Returns "16 to 18", or just "16" if both ends are equal.
+pub(crate) fn format_range(first: u32, last: u32) -> String {
+    if first == last { first.to_string() } else { format!("{first} to {last}") }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn parts_are_numbered_in_roman() {
+        let cases = [(1, "I"), (3, "III"), (4, "IV"), (5, "V"), (9, "IX"), (12, "XII")];
+        for (number, numeral) in cases {
+            assert_eq!(roman_numeral(number), numeral);
+        }
+    }
+
+    #[test]
+    fn durations_have_hours_from_sixty_minutes() {
+        assert_eq!([7, 59, 60, 246].map(format_minutes), ["7 min", "59 min", "1 h", "4 h 06 min"]);
+    }
+}

@@ -1,0 +1,12 @@
+//! The markup and helpers that several pages share.
+
+pub(crate) mod context;
+pub(crate) mod document;
+pub(crate) mod format;
+pub(crate) mod icons;
+pub(crate) mod navigation;
+pub(crate) mod print_options;
+pub(crate) mod progress;
+pub(crate) mod render_cache;
+pub(crate) mod route_links;
+pub(crate) mod text;

@@ -1,0 +1,75 @@
+//! The site's header and footer.
+
+use maud::{Markup, html};
+
+use super::context::Context;
+use super::icons::icon;
+use crate::assets::Assets;
+use crate::paths;
+
+/// The default header. Some pages, such as lessons, build their own from the pieces below.
+pub(crate) fn header(context: &Context) -> Markup {
+    html! {
+        header.bar {
+            (wordmark(context))
+            span {}
+            div.bar-tools {
+                a.btn.opt href=(context.links.to(paths::CONTENTS)) { "Contents" }
+                (tool_buttons(context.assets))
+            }
+        }
+    }
+}
+
+/// The course's name as a link to its home page. Ours is drawn with a cut.
+pub(crate) fn wordmark(context: &Context) -> Markup {
+    let home = context.links.to(paths::HOME);
+    let title = &context.course.title;
+    html! {
+        @if context.is_cutset() {
+            a.wordmark href=(home) aria-label="Cutset, home" {
+                span aria-hidden="true" { "Cut" } span.cut-b aria-hidden="true" { "set" }
+            }
+        } @else {
+            a.wordmark.is-own href=(home) title=(title) { span { (title) } span.vh { ", home" } }
+        }
+    }
+}
+
+/// The buttons at the end of every header: search, text size and theme.
+pub(crate) fn tool_buttons(assets: &Assets) -> Markup {
+    html! {
+        @if !assets.search_js.is_empty() {
+            button.btn.is-icon.needs-script type="button" data-search aria-label="Search" title="Search (/)" {
+                (icon("search"))
+            }
+        }
+        button.btn.is-icon.needs-script type="button" data-size-toggle aria-label="Text size: normal" { (icon("size")) }
+        button.btn.is-icon.needs-script type="button" data-theme-toggle aria-label="Theme: follow the system" {
+            (icon("theme"))
+        }
+    }
+}
+
+pub(crate) fn footer(context: &Context) -> Markup {
+    let links = &context.links;
+    html! {
+        footer.foot {
+            a href=(links.to(paths::CONTENTS)) { "Contents" }
+            a href=(links.to(paths::PLAYGROUND)) { "Playground" }
+            @if !context.course.repairs.is_empty() { a href=(links.to(paths::REPAIRS)) { "Repairs" } }
+            a href=(links.to(paths::GLOSSARY)) { "Glossary" }
+            a href=(links.to(paths::WHOLE_COURSE)) { "To print" }
+            a href=(links.to(if context.course.workshops.is_some() { paths::WORKSHOPS } else { "#workshops" })) {
+                "For workshops"
+            }
+            @if context.is_cutset() {
+                span { "Text: CC BY 4.0. Code: MIT." }
+            } @else {
+                span { "Made with Cutset. Its lessons: CC BY 4.0. Its code: MIT." }
+            }
+            span { "Set in Source Serif 4 and IBM Plex." }
+            span { "Progress is kept in this browser only." }
+        }
+    }
+}

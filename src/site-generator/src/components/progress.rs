@@ -1,0 +1,36 @@
+//! The section in which readers save, load or erase the progress that their browser stores.
+
+use maud::{Markup, html};
+
+pub(crate) fn render() -> Markup {
+    let button = |action: &str, label: &str| {
+        html! { button.btn type="button" data-progress-do=(action) { (label) } }
+    };
+    html! {
+        section.progress.needs-script data-progress aria-labelledby="progress-title" {
+            h3 id="progress-title" { "Your progress" }
+            div {
+                p {
+                    span data-progress-count { "Nothing is kept yet." }
+                    " It is kept in this browser only, and nobody else sees it."
+                    " Safari erases it once you have used Safari for seven days without a visit here."
+                    " To keep it, save it as a file."
+                    " On the home screen this site keeps its progress, but starts without any:"
+                    " save the file here first, then load it there."
+                }
+                div.progress-do data-progress-acts {
+                    (button("save", "Save as a file"))
+                    (button("load", "Load from a file"))
+                    (button("erase", "Erase…"))
+                    input type="file" accept=".json,application/json" aria-label="A file with progress" hidden;
+                }
+                div.progress-do data-progress-sure hidden role="group" aria-label="Erase all progress?" {
+                    b { "Erase all of it? This can’t be undone." }
+                    (button("keep", "Keep it"))
+                    (button("gone", "Erase"))
+                }
+                p.progress-said data-progress-said role="status" {}
+            }
+        }
+    }
+}

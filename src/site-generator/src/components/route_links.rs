@@ -1,0 +1,59 @@
+//! The links that lead a reader along a route, from one stop to the next.
+
+use course::Lesson;
+use course::routes::{Route, Target};
+use maud::{Markup, html};
+
+use super::context::Context;
+use super::text::inline_markup;
+
+/// Returns the link to a target. The route goes into the query string, where `modules/routes.js` reads it.
+pub(crate) fn href(context: &Context, target: &Target, route: Option<&Route>) -> String {
+    let query = route.map(|route| format!("?route={}", route.id)).unwrap_or_default();
+    let fragment = target.anchor.as_ref().map(|anchor| format!("#{anchor}")).unwrap_or_default();
+    context.links.to(&format!("{}{query}{fragment}", target.path))
+}
+
+/// Returns a link to the next stop for each section of the lesson that is a stop, with the id of the section's heading.
+pub(crate) fn after_sections<'a>(context: &Context<'a>, lesson: &Lesson) -> Vec<(&'a str, Markup)> {
+    let mut links = Vec::new();
+    for route in &context.course.routes {
+        for (index, stop) in route.stops.iter().enumerate() {
+            if stop.target.lesson == lesson.id
+                && let Some(section) = &stop.target.section
+            {
+                links.push((section.as_str(), next_stop_link(context, route, index)));
+            }
+        }
+    }
+    links
+}
+
+/// Links to the next stop of each route that passes through the lesson.
+pub(crate) fn after_lesson(context: &Context, lesson: &Lesson) -> Markup {
+    html! {
+        @for route in &context.course.routes {
+            @if let Some(index) = route.stops.iter().rposition(|stop| stop.target.lesson == lesson.id) {
+                (next_stop_link(context, route, index))
+            }
+        }
+    }
+}
+
+/// The link from the stop at this index to the next one, or from the last back to the home page's routes.
+fn next_stop_link(context: &Context, route: &Route, index: usize) -> Markup {
+    html! {
+        @match route.stops.get(index + 1) {
+            Some(stop) => a.route-next data-route=(route.id) href=(href(context, &stop.target, Some(route))) {
+                small { "Next on “" (inline_markup(&route.title)) "”: stop " (index + 2) " of " (route.stops.len()) }
+                " "
+                strong { (inline_markup(&stop.target.title)) }
+                @if let Some(question) = &stop.question { " " em { (inline_markup(question)) } }
+            },
+            None => a.route-next data-route=(route.id) href=(context.links.to("#ways-in")) {
+                small { "That was the last stop of “" (inline_markup(&route.title)) "”" } " "
+                strong { "Choose where to go next" }
+            },
+        }
+    }
+}

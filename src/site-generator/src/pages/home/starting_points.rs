@@ -1,0 +1,195 @@
+//! The home page's suggestions for where to start: a route, the whole course, or a symptom.
+
+use course::routes::{Route, Stop, Symptom, Target};
+use course::{Course, Part};
+use maud::{Markup, html};
+
+use super::route_chart;
+use crate::components::context::Context;
+use crate::components::format::{capitalise, format_minutes, number_word, pluralise, roman_numeral};
+use crate::components::route_links;
+use crate::components::text::inline_markup;
+
+/// The number of symptoms that a phone shows before the rest are expanded. It fills rows of two and of three.
+const VISIBLE_SYMPTOM_COUNT: usize = 6;
+
+/// The lines under *Begin*: the size of the course, and links to the other starting points.
+pub(crate) fn summary(course: &Course) -> Markup {
+    let mut minutes: Vec<u32> = course.lessons().map(|lesson| lesson.meta.minutes).collect();
+    minutes.sort_unstable();
+    let round_to_five = |minutes: u32| (minutes + 2).max(5) / 5 * 5;
+    let route_label = course.routes.first().map(|route| match route.minutes() {
+        Some(minutes @ ..=90) => format!("{} minutes", round_to_five(minutes)),
+        _ => "a shorter route".to_owned(),
+    });
+    let has_symptoms = !course.symptoms.is_empty();
+    html! {
+        p.hero-ways {
+            @if minutes.len() > 1 {
+                @let (shortest, median) = (minutes[0], minutes[minutes.len() / 2]);
+                span.size {
+                    (minutes.len()) " lessons, "
+                    @if minutes.len() <= 6 || shortest * 3 < median {
+                        "about " (round_to_five(minutes.iter().sum())) " minutes in all. "
+                    } @else {
+                        "about " (round_to_five(median)) " minutes each. "
+                    }
+                }
+            }
+            @if route_label.is_some() || has_symptoms {
+                span {
+                    "Or "
+                    @if let Some(route_label) = &route_label {
+                        "take " a href="#ways-in" { (route_label) } @if has_symptoms { ", or " }
+                    }
+                    @if has_symptoms { a href="#symptoms" { "start from a symptom" } }
+                    "."
+                }
+            }
+            @if !course.repairs.is_empty() {
+                span { "Prefer code? " a href="#repairs" { "Repair a broken protocol" } "." }
+            }
+        }
+    }
+}
+
+/// Renders a card for each route, and a last one for the whole course. Empty if the course has no routes.
+pub(super) fn routes(context: &Context) -> Markup {
+    let routes = &context.course.routes;
+    html! {
+        @if !routes.is_empty() {
+            section.home-section id="ways-in" aria-labelledby="ways-in-title" {
+                h2 id="ways-in-title" { (capitalise(&number_word(routes.len() + 1))) " ways in" }
+                div.ways-in { @for route in routes { (route_card(context, route)) } (whole_course_card(context)) }
+            }
+        }
+    }
+}
+
+fn route_card(context: &Context, route: &Route) -> Markup {
+    let link = |target: &Target| route_links::href(context, target, Some(route));
+    let stops = html! {
+        ol.listing {
+            @for Stop { target, question } in &route.stops {
+                li {
+                    a.listed href=(link(target)) {
+                        b { (target.number) } " "
+                        span { (inline_markup(&target.title)) } " " small { (target_duration(target)) }
+                        @if let Some(question) = question { " " em { (inline_markup(question)) } }
+                    }
+                }
+            }
+        }
+        @if let Some(Stop { target, .. }) = route.stops.first() {
+            a.btn href=(link(target)) {
+                @if target.section.is_some() {
+                    span { "Start with “" (inline_markup(&target.title)) "”" }
+                } @else {
+                    "Start with lesson " (target.number)
+                }
+            }
+        }
+    };
+    let blurb = route.blurb.clone().unwrap_or_else(|| default_blurb(route));
+    card(&format!("stops-{}", route.id), &route.title, &blurb, &route_chart::for_route(context.course, route), &stops)
+}
+
+/// Describes a route by its length: "Five lessons, 3 h 30 min."
+fn default_blurb(route: &Route) -> String {
+    let stop_count = route.stops.len();
+    let noun = if route.stops.iter().all(|stop| stop.target.section.is_none()) { "lesson" } else { "stop" };
+    let time = route.minutes().map(|minutes| format!(", {}", format_minutes(minutes))).unwrap_or_default();
+    format!("{} {noun}{}{time}.", capitalise(&number_word(stop_count)), if stop_count == 1 { "" } else { "s" })
+}
+
+fn whole_course_card(context: &Context) -> Markup {
+    let course = context.course;
+    let time = match course.lessons().map(|lesson| lesson.meta.minutes).sum::<u32>() {
+        minutes @ ..300 => format_minutes(minutes),
+        minutes => format!("about {} hours", minutes.div_ceil(60)),
+    };
+    let parts = html! {
+        ol.listing {
+            @for (number, part) in (1..).zip(&course.parts) {
+                li {
+                    a.listed href=(context.links.to(&format!("contents/#part-{}", part.id))) {
+                        b { (roman_numeral(number)) } " " span { (part.title) } " " small { (part_duration(part)) }
+                    }
+                }
+            }
+        }
+        @if let Some(first) = course.lessons().next() {
+            a.btn.is-main href=(context.links.to(&first.path())) { "Begin with lesson " (first.meta.number) }
+        }
+    };
+    let blurb = format!("{}, {time}.", pluralise(course.lessons().count(), "lesson"));
+    card("all-parts", "The whole course", &blurb, &route_chart::for_whole_course(course), &parts)
+}
+
+fn card(id: &str, title: &str, blurb: &str, chart: &Markup, stops: &Markup) -> Markup {
+    html! {
+        div.way-in {
+            div.fold-head {
+                h3 { (inline_markup(title)) }
+                p { (inline_markup(blurb)) }
+                (chart)
+                (disclosure(id, &html! { span.vh { "Stops of “" (inline_markup(title)) "”" } }))
+            }
+            div.way-stops id=(id) { (stops) }
+        }
+    }
+}
+
+/// Renders the index of symptoms. Empty if the course has none.
+pub(super) fn symptoms(context: &Context) -> Markup {
+    let course = context.course;
+    let (first, rest) = course.symptoms.split_at(course.symptoms.len().min(VISIBLE_SYMPTOM_COUNT));
+    let items = |symptoms: &[Symptom]| {
+        html! {
+            @for Symptom { text, target, .. } in symptoms {
+                li {
+                    a href=(route_links::href(context, target, None)) {
+                        q { (inline_markup(text)) } " "
+                        small {
+                            b { (target.number) } " "
+                            span { (inline_markup(&target.title)) } " " span.min { (target_duration(target)) }
+                        }
+                    }
+                }
+            }
+        }
+    };
+    html! {
+        @if !first.is_empty() {
+            section.home-section id="symptoms" aria-labelledby="symptoms-title" {
+                h2 id="symptoms-title" {
+                    @if course.routes.is_empty() { "Start" } @else { "Or start" } " from a symptom"
+                }
+                ul.symptoms { (items(first)) }
+                @if !rest.is_empty() {
+                    (disclosure("more-symptoms", &html! {
+                        (capitalise(&number_word(rest.len()))) " more symptom" @if rest.len() > 1 { "s" }
+                    }))
+                    ul.symptoms id="more-symptoms" { (items(rest)) }
+                }
+            }
+        }
+    }
+}
+
+/// A toggle that expands the element with this id on a phone. That element must follow it, or its `.fold-head`.
+pub(super) fn disclosure(id: &str, label: &Markup) -> Markup {
+    html! { details.fold { summary aria-controls=(id) { (label) } } }
+}
+
+/// The time that a part's written lessons take.
+pub(super) fn part_duration(part: &Part) -> String {
+    match part.entries.iter().filter_map(|entry| Some(entry.lesson.as_ref()?.meta.minutes)).sum() {
+        0 => "to come".to_owned(),
+        minutes => format_minutes(minutes),
+    }
+}
+
+fn target_duration(target: &Target) -> String {
+    if target.minutes == 0 { String::new() } else { format!("{} min", target.minutes) }
+}

@@ -1,0 +1,90 @@
+//! The sections that follow a lesson's body.
+
+use course::{Lesson, Origin, Source};
+use maud::{Markup, html};
+
+use crate::components::context::Context;
+use crate::components::text::lesson_html;
+use crate::outline;
+
+/// Renders review questions about other lessons, each with a collapsed answer.
+pub(super) fn recall_questions(context: &Context, lesson: &Lesson) -> Markup {
+    // A host's course may omit those lessons, or teach them later.
+    let is_earlier = |id: &str| context.course.entry(id).is_some_and(|entry| entry.number <= lesson.meta.number);
+    let are_earlier = lesson.page.recalls.iter().all(|recall| is_earlier(&recall.from));
+    let title = if are_earlier { "From earlier lessons" } else { "Related questions" };
+    html! {
+        @if !lesson.page.recalls.is_empty() {
+            (heading("from-before", title))
+            @for recall in &lesson.page.recalls {
+                details.recall.is-old {
+                    summary { (lesson_html(&recall.question)) }
+                    p {
+                        (lesson_html(&recall.answer))
+                        @if let Some(entry) = context.course.entry(&recall.from) {
+                            " "
+                            @match entry.lesson.as_ref().filter(|other| other.id != lesson.id) {
+                                Some(other) => a href=(context.links.to(&other.path())) {
+                                    "Lesson\u{a0}" (entry.number)
+                                },
+                                None => small { "Lesson\u{a0}" (entry.number) },
+                            }
+                        }
+                    }
+                }
+            }
+        }
+    }
+}
+
+pub(super) fn takeaways(lesson: &Lesson) -> Markup {
+    let meta = &lesson.meta;
+    html! {
+        @if !meta.takeaways.is_empty() {
+            (heading(outline::TAKEAWAYS_ANCHOR, outline::TAKEAWAYS_TITLE))
+            // Any earlier in the lesson, this would give away the answers to its predictions.
+            @if let Some(belief) = &meta.misconception {
+                p.belief { b { "A belief to leave behind" } (lesson_html(belief)) }
+            }
+            ol.take { @for takeaway in &meta.takeaways { li { (lesson_html(takeaway)) } } }
+        }
+    }
+}
+
+pub(super) fn sources(lesson: &Lesson) -> Markup {
+    html! {
+        @if !lesson.meta.sources.is_empty() {
+            (heading(outline::SOURCES_ANCHOR, "Sources and further reading"))
+            ul.reading { @for source in &lesson.meta.sources { (citation(source)) } }
+        }
+    }
+}
+
+fn citation(source: &Source) -> Markup {
+    html! {
+        li {
+            @if !source.authors.is_empty() { (source.authors) ", " }
+            a href=(source.url) rel="noreferrer" { (source.title) }
+            @if !source.venue.is_empty() { ", " (source.venue) }
+            "."
+            @if !source.note.is_empty() { " " span { (source.note) } }
+        }
+    }
+}
+
+/// The attribution that the stock lessons' licence requires.
+pub(super) fn attribution(origin: Origin) -> Markup {
+    html! {
+        @if origin != Origin::Own {
+            p.credit {
+                "This lesson is " @if origin == Origin::Adapted { "adapted " } "from Cutset, by The Cutset authors, "
+                a href="https://creativecommons.org/licenses/by/4.0/" rel="license noreferrer" { "CC BY 4.0" } "."
+            }
+        }
+    }
+}
+
+/// Renders a heading that links to itself, like those in the body.
+fn heading(anchor: &str, title: &str) -> Markup {
+    html! { h2 id=(anchor) { a href={ "#" (anchor) } { (title) } } }
+}

@@ -1,0 +1,67 @@
+//! A lesson's page. This module adds everything around the body, which [`crate::blocks`] renders.
+
+mod closing;
+mod lesson_nav;
+mod title;
+
+use course::{Lesson, Practice};
+use maud::{Markup, PreEscaped, html};
+
+use crate::assets::bundles::Bundle;
+use crate::blocks;
+use crate::blocks::columns::{self, Opening};
+use crate::components::context::Context;
+use crate::components::document::{self, PageMeta};
+use crate::components::{navigation, print_options, route_links};
+use crate::error::Error;
+use crate::paths;
+
+pub(super) fn render(context: &Context, lesson: &Lesson) -> Result<String, Error> {
+    let required = blocks::requirements(&lesson.page);
+    let page_meta = PageMeta {
+        has_labs: !required.wasm_chunks.is_empty(),
+        chunks: required.wasm_chunks,
+        lesson_id: Some(&lesson.id),
+        ..PageMeta::new(context, &lesson.meta.title, &lesson.meta.deck)
+    };
+    let whole_course_link = html! { a href=(context.links.to(paths::WHOLE_COURSE)) { "The whole course on one page" } };
+    let body = html! {
+        a.skip href="#text" { "Skip to the text" }
+        (lesson_nav::header(context, lesson))
+        main.lesson id="text" {
+            (article(context, lesson)?)
+            (print_options::render(&print_options::FOR_LESSON, &whole_course_link))
+            (lesson_nav::previous_and_next(context, lesson))
+        }
+        (navigation::footer(context))
+        @for bundle in &required.bundles { (bundle_tags(context, bundle)) }
+    };
+    Ok(document::render(context, &page_meta, &body))
+}
+
+/// Renders the lesson's content, from its title to its sources.
+pub(super) fn article(context: &Context, lesson: &Lesson) -> Result<Markup, Error> {
+    let mut fragments = blocks::render_body(context, lesson)?;
+    for (anchor, link) in route_links::after_sections(context, lesson) {
+        columns::append_to_section(&mut fragments, anchor, link.into_string());
+    }
+    let practice = columns::split_off_section(&mut fragments, Practice::ANCHOR);
+    let title = title::render(context, lesson).into_string();
+    // A newcomer on a phone should see a live picture before having to scroll.
+    let opening = if lesson.meta.number == 1 { Opening::FigureFirst } else { Opening::TextFirst };
+    Ok(html! {
+        (PreEscaped(columns::arrange_lesson(&title, fragments, opening)))
+        (closing::recall_questions(context, lesson))
+        (closing::takeaways(lesson))
+        (PreEscaped(columns::arrange(practice)))
+        (closing::sources(lesson))
+        (closing::attribution(lesson.page.origin))
+    })
+}
+
+fn bundle_tags(context: &Context, bundle: &Bundle) -> Markup {
+    html! {
+        @for (file, _layer) in bundle.styles { link rel="stylesheet" href=(context.bundle_url(bundle, file)); }
+        @for (file, _code) in bundle.scripts { script type="module" src=(context.bundle_url(bundle, file)) {} }
+    }
+}

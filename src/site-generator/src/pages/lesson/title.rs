@@ -1,0 +1,89 @@
+//! The top of a lesson: its title, duration, prerequisites and goals.
+
+use course::{Entry, Lesson, Practice};
+use maud::{Markup, html};
+
+use crate::components::context::Context;
+use crate::components::format::{pluralise, roman_numeral};
+use crate::components::text::lesson_html;
+use crate::paths;
+
+pub(super) fn render(context: &Context, lesson: &Lesson) -> Markup {
+    let meta = &lesson.meta;
+    let (part_number, part) = (1..)
+        .zip(&context.course.parts)
+        .find(|(_, part)| part.entries.iter().any(|entry| entry.id == lesson.id))
+        .expect("every lesson belongs to a part");
+    let lab_count = lesson.page.labs().count() + lesson.page.boards().count();
+    let challenge_count = lesson.page.labs().filter(|block| block.lab.challenge.is_some()).count()
+        + lesson.page.boards().filter(|block| block.board.aim.is_some()).count();
+    let prerequisites: Vec<&Entry> =
+        context.course.entries().map(|(_, entry)| entry).filter(|entry| meta.builds_on.contains(&entry.id)).collect();
+    html! {
+        header.lesson-head {
+            p.eyebrow {
+                @if context.course.parts.len() > 1 {
+                    b { "Part " (roman_numeral(part_number)) } (part.title)
+                } @else {
+                    (context.course.title)
+                }
+            }
+            div {
+                h1 { (meta.title) }
+                @if !meta.deck.is_empty() { p.deck { (meta.deck) } }
+                ul.meta {
+                    li { "Lesson " (meta.number) }
+                    li { "About " (meta.minutes) " minutes" }
+                    @if let Some(minutes) = course::whole::practice_minutes(&lesson.page) {
+                        li { a href={ "#" (Practice::ANCHOR) } { "Optional practice" } ": " (minutes) " minutes" }
+                    }
+                    @if lab_count > 0 {
+                        li {
+                            (pluralise(lab_count, "lab"))
+                            @if challenge_count > 0 { ", " (pluralise(challenge_count, "challenge")) }
+                            span.no-script { ": drawings here, live where scripts run" }
+                        }
+                    }
+                    @for entry in prerequisites {
+                        li {
+                            "Builds on "
+                            @match &entry.lesson {
+                                Some(lesson) => a href=(context.links.to(&lesson.path())) {
+                                    (entry.number) ". " (entry.title)
+                                },
+                                None => { (entry.number) ". " (entry.title) " (to come)" }
+                            }
+                        }
+                    }
+                }
+                div.meta {
+                    @if !meta.goals.is_empty() {
+                        details.aims id="aims" {
+                            summary { "By the end you can…" }
+                            ul { @for goal in &meta.goals { li { (lesson_html(goal)) } } }
+                        }
+                    }
+                    @if lesson.page.notes().next().is_some() { div.notes-place { (presenter_tools(context, lesson)) } }
+                }
+            }
+        }
+    }
+}
+
+/// The tools for teaching a lesson, collapsed so that they don't distract readers.
+fn presenter_tools(context: &Context, lesson: &Lesson) -> Markup {
+    let presenter_url = context.links.to(&format!("{}#{}", paths::PRESENTER, lesson.id));
+    html! {
+        details.for-presenters {
+            summary { "Teaching this?" }
+            p {
+                label.notes-on { input type="checkbox" id="notes"; " Speaker notes" }
+                " show what to ask and what to point out, in the text."
+            }
+            p {
+                "The " a href=(presenter_url) target=(paths::PRESENTER_WINDOW) { "presenter’s window" }
+                " keeps them on your laptop while this page is on the projector."
+            }
+        }
+    }
+}

@@ -1,0 +1,119 @@
+//! Divides a lesson into the steps that a presenter goes through, and schedules the lessons of a workshop's track.
+
+use course::{Block, Course, LabBlock, Lesson, Predict, SpeakerNotes, Track};
+use labs::Board;
+use serde::Serialize;
+
+/// A section of a lesson, with everything that the presenter does in it.
+#[derive(Debug, Default)]
+pub(super) struct Step<'a> {
+    /// The id of the section's heading.
+    pub(super) anchor: &'a str,
+    pub(super) number: &'a str,
+    pub(super) title: &'a str,
+    /// The sum over its speaker notes. If the lesson has none, all steps get an equal share of its duration.
+    pub(super) minutes: u32,
+    pub(super) notes: Vec<&'a SpeakerNotes>,
+    pub(super) figures: Vec<Figure<'a>>,
+    pub(super) questions: Vec<Question<'a>>,
+}
+
+#[derive(Debug)]
+pub(super) enum Figure<'a> {
+    Lab(&'a LabBlock),
+    History(&'a Board),
+}
+
+#[derive(Debug)]
+pub(super) struct Question<'a> {
+    pub(super) prediction: &'a Predict,
+    /// The prose before the question, whose last paragraph sets the scene.
+    pub(super) preceding_html: &'a str,
+}
+
+/// Returns a step for each section, and one for anything there is to present before the first section.
+pub(super) fn lesson_steps(lesson: &Lesson) -> Vec<Step<'_>> {
+    let mut steps = vec![Step { anchor: "text", title: "Before the first section", ..Step::default() }];
+    let mut sections = lesson.page.sections.iter().peekable();
+    let mut preceding_html = "";
+    for block in &lesson.page.body {
+        let step = steps.last_mut().expect("the list starts with one step");
+        match block {
+            Block::Html(html) => {
+                preceding_html = html;
+                let has_heading = |anchor: &str| html.contains(&format!("<h2 id=\"{anchor}\">"));
+                while let Some(section) = sections.next_if(|section| has_heading(&section.anchor)) {
+                    steps.push(Step {
+                        anchor: &section.anchor,
+                        number: &section.number,
+                        title: &section.title,
+                        ..Step::default()
+                    });
+                }
+            }
+            Block::Lab(block) => step.figures.push(Figure::Lab(block)),
+            Block::Board(block) => step.figures.push(Figure::History(&block.board)),
+            Block::Predict(prediction) => step.questions.push(Question { prediction, preceding_html }),
+            Block::Notes(notes) => {
+                step.minutes += notes.minutes;
+                step.notes.push(notes);
+            }
+            Block::Worksheet(_) => {}
+        }
+    }
+    steps.retain(|step| {
+        let has_activities = !step.notes.is_empty() || !step.figures.is_empty() || !step.questions.is_empty();
+        has_activities || !step.number.is_empty()
+    });
+    if lesson.page.notes().next().is_none() {
+        distribute_evenly(lesson.meta.minutes, &mut steps);
+    }
+    steps
+}
+
+fn distribute_evenly(minutes: u32, steps: &mut [Step]) {
+    let step_count = u32::try_from(steps.len()).unwrap_or(u32::MAX);
+    for (index, step) in (0..).zip(steps) {
+        let has_extra_minute = index < minutes % step_count;
+        step.minutes = minutes / step_count + u32::from(has_extra_minute);
+    }
+}
+
+/// A lesson in a track's timetable. The presenter's window reads it as JSON.
+#[derive(Serialize)]
+pub(super) struct Slot<'a> {
+    #[serde(rename = "lesson")]
+    pub(super) lesson_id: &'a str,
+    /// Counted from when people arrive.
+    #[serde(rename = "from")]
+    pub(super) start_minute: u32,
+    pub(super) minutes: u32,
+    /// The sections that the track skips.
+    pub(super) skipped_anchors: &'a [String],
+    /// The length of the break after the lesson.
+    pub(super) break_minutes: u32,
+}
+
+pub(super) fn track_slots<'a>(course: &Course, track: &'a Track) -> Vec<Slot<'a>> {
+    let mut slots = Vec::new();
+    let mut start_minute = track.arrival;
+    for (lesson_id, skipped_anchors) in &track.lessons {
+        let Some(lesson) = course.lesson(lesson_id) else { continue };
+        let minutes = minutes_without(lesson, skipped_anchors);
+        let break_minutes = track.breaks.get(lesson_id).copied().unwrap_or_default();
+        slots.push(Slot { lesson_id, start_minute, minutes, skipped_anchors, break_minutes });
+        start_minute += minutes + break_minutes;
+    }
+    slots
+}
+
+fn minutes_without(lesson: &Lesson, skipped_anchors: &[String]) -> u32 {
+    let steps = lesson_steps(lesson);
+    let skipped_steps = steps.iter().filter(|step| skipped_anchors.iter().any(|anchor| anchor == step.anchor));
+    lesson.meta.minutes.saturating_sub(skipped_steps.map(|step| step.minutes).sum())
+}
+
+/// Returns the id of a track's element on the presenter's page.
+pub(super) fn track_id(index: usize) -> String {
+    format!("track-{}", index + 1)
+}

@@ -1,0 +1,115 @@
+//! The page for hosts: the prose of `workshops.md`, with a timetable for each track.
+
+use course::{Block, Lesson, Track, Workshops};
+use maud::{Markup, PreEscaped, html};
+
+use super::timetable::{self, Slot};
+use crate::components::context::Context;
+use crate::components::document::{self, PageMeta};
+use crate::components::navigation;
+use crate::components::text::{inline_markup, replace_subscripts};
+use crate::paths;
+
+pub(super) fn render(context: &Context, workshops: &Workshops) -> String {
+    let mut prose = String::new();
+    for block in &workshops.page.body {
+        if let Block::Html(html) = block {
+            prose.push_str(&replace_subscripts(html));
+        }
+    }
+    let tracks = html! {
+        @for (index, track) in workshops.tracks.iter().enumerate() { (track_table(context, index, track)) }
+    };
+    let prose = insert_tracks(&prose, &tracks);
+    let body = html! {
+        a.skip href="#text" { "Skip to the text" }
+        (navigation::header(context))
+        main.lesson id="text" {
+            header.lesson-head {
+                div {
+                    h1 { (workshops.title) }
+                    p.deck { (workshops.deck) }
+                    ul.meta {
+                        @for section in &workshops.page.sections {
+                            li { a href={ "#" (section.anchor) } { (section.title) } }
+                        }
+                    }
+                }
+            }
+            (PreEscaped(prose))
+        }
+        (navigation::footer(context))
+    };
+    document::render(context, &PageMeta::new(context, &workshops.title, &workshops.deck), &body)
+}
+
+/// Inserts the tracks at the end of the section `#tracks`, or else at the end of the prose.
+fn insert_tracks(prose: &str, tracks: &Markup) -> String {
+    let start = prose.find("<h2 id=\"tracks\">").map_or(prose.len(), |offset| offset + 1);
+    let end = prose[start..].find("<h2 ").map_or(prose.len(), |next| start + next);
+    [&prose[..end], &tracks.0, &prose[end..]].concat()
+}
+
+fn track_table(context: &Context, index: usize, track: &Track) -> Markup {
+    let slots = timetable::track_slots(context.course, track);
+    let format_time = |minutes: u32| format!("{}:{:02}", minutes / 60, minutes % 60);
+    let row = |start_minute: u32, activity: Markup, minutes: u32| {
+        html! { @if minutes > 0 { tr { td { (format_time(start_minute)) } td { (activity) } td { (minutes) } } } }
+    };
+    let lesson_cell = |slot: &Slot| {
+        html! {
+            @if let Some(lesson) = context.course.lesson(slot.lesson_id) {
+                a href=(context.links.to(&lesson.path())) { (lesson.meta.number) ". " (lesson.meta.title) }
+                @if !slot.skipped_anchors.is_empty() {
+                    br; small { "Skip: " (section_titles(lesson, slot.skipped_anchors)) }
+                }
+            }
+        }
+    };
+    let total_minutes =
+        slots.last().map_or(track.arrival, |last| last.start_minute + last.minutes + last.break_minutes);
+    html! {
+        h3 { (track.title) }
+        @if !track.blurb.is_empty() { p { (inline_markup(&track.blurb)) } }
+        div.table tabindex="0" {
+            table {
+                thead { tr { th scope="col" { "At" } th scope="col" { "What" } th scope="col" { "Minutes" } } }
+                tbody {
+                    (row(0, html! { "Arrive, join the network, open the course" }, track.arrival))
+                    @for slot in &slots {
+                        (row(slot.start_minute, lesson_cell(slot), slot.minutes))
+                        (row(slot.start_minute + slot.minutes, html! { "Break" }, slot.break_minutes))
+                    }
+                    tr {
+                        td { (format_time(total_minutes)) }
+                        th scope="row" { "End, and total" } td { b { (total_minutes) } }
+                    }
+                }
+            }
+        }
+        p {
+            a href=(context.links.to(&format!("{}#{}", paths::PRESENTER, timetable::track_id(index)))) {
+                "Open this track in the presenter’s window" span.vh { ": " (track.title) }
+            }
+        }
+    }
+}
+
+fn section_titles(lesson: &Lesson, anchors: &[String]) -> String {
+    let sections = lesson.page.sections.iter().filter(|section| anchors.contains(&section.anchor));
+    sections.map(|section| format!("{} {}", section.number, section.title)).collect::<Vec<_>>().join("; ")
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn tracks_are_inserted_at_the_end_of_their_section() {
+        let tracks = html! { "T" };
+        let prose = "<h2 id=\"a\">A</h2><h2 id=\"tracks\">Tracks</h2><p>Two.</p><h2 id=\"b\">B</h2>";
+        let expected = "<h2 id=\"a\">A</h2><h2 id=\"tracks\">Tracks</h2><p>Two.</p>T<h2 id=\"b\">B</h2>";
+        assert_eq!(insert_tracks(prose, &tracks), expected);
+        assert_eq!(insert_tracks("<h2 id=\"tracks\">Tracks</h2>", &tracks), "<h2 id=\"tracks\">Tracks</h2>T");
+    }
+}

@@ -1,0 +1,85 @@
+//! The things that readers can search for: symptoms, glossary terms, and the items in each lesson's outline.
+
+use course::routes::Symptom;
+use course::{Course, Lesson, Term};
+use maud::{DOCTYPE, Markup, PreEscaped, html};
+
+use crate::components::text::lesson_html;
+use crate::util::files::TextFile;
+use crate::{outline, paths};
+
+struct Entry {
+    /// Relative to the site's root.
+    url: String,
+    /// The heading above this result: a lesson, "Glossary" or "Symptoms".
+    group: String,
+    title: String,
+    content: Markup,
+}
+
+/// Renders each entry as a separate page for Pagefind, so that a result links to the exact spot.
+pub(super) fn render_all(course: &Course) -> Vec<TextFile> {
+    let mut entries: Vec<Entry> = course.symptoms.iter().map(symptom_entry).collect();
+    entries.extend(course.glossary.iter().map(term_entry));
+    for lesson in course.lessons() {
+        entries.extend(outline::items(lesson).iter().map(|item| outline_entry(course, lesson, item)));
+    }
+    let to_page = |(index, entry)| TextFile { path: format!("{index}.html"), content: render(entry) };
+    entries.iter().enumerate().map(to_page).collect()
+}
+
+fn render(entry: &Entry) -> String {
+    let page = html! {
+        (DOCTYPE)
+        html lang="en" {
+            body data-pagefind-meta="group[data-group], address[data-address]" data-group=(entry.group)
+                data-address=(entry.url) {
+                h1 data-pagefind-meta="title" data-pagefind-ignore { (entry.title) }
+                (entry.content)
+            }
+        }
+    };
+    page.into_string()
+}
+
+fn symptom_entry(symptom: &Symptom) -> Entry {
+    let target = &symptom.target;
+    Entry {
+        url: format!("{}#{}", target.path, target.anchor.as_deref().unwrap_or("text")),
+        group: "Symptoms".into(),
+        title: format!("“{}”", symptom.text),
+        content: html! { p { "See " (target.number) " " (target.title) "." } (synonym_list(&symptom.also)) },
+    }
+}
+
+fn term_entry(term: &Term) -> Entry {
+    Entry {
+        url: format!("{}#{}", paths::GLOSSARY, term.id),
+        group: "Glossary".into(),
+        title: term.term.clone(),
+        content: html! { p { (lesson_html(&term.definition)) } (synonym_list(&term.also)) },
+    }
+}
+
+fn synonym_list(synonyms: &[String]) -> Markup {
+    html! { @if !synonyms.is_empty() { p { "Also: " (synonyms.join(", ")) "." } } }
+}
+
+fn outline_entry(course: &Course, lesson: &Lesson, item: &outline::Item) -> Entry {
+    let is_introduced_here =
+        |term: &&Term| term.lesson == lesson.id && item.html.contains(&format!("id=\"t-{}\"", term.id));
+    Entry {
+        url: format!("{}#{}", lesson.path(), item.anchor),
+        group: format!("{}. {}", lesson.meta.number, lesson.meta.title),
+        title: item.link_text(),
+        content: html! {
+            (PreEscaped(&item.html))
+            // The section that introduces a term should rank above those that only mention it, under any of its names.
+            @for term in course.glossary.iter().filter(is_introduced_here) {
+                p data-pagefind-weight="6" {
+                    (term.term) @if !term.also.is_empty() { ", also: " (term.also.join(", ")) } "."
+                }
+            }
+        },
+    }
+}

@@ -1,0 +1,197 @@
+//! Groups side modules into files, so that each chunk fetches few files and little code that it doesn't need.
+//!
+//! The splitter creates a module for each set of chunks that share code, and most of those modules are tiny.
+//! A module's *users* are the chunks that need it.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use super::split::SplitModules;
+
+/// Modules up to this size are copied into several files rather than given a file of their own.
+const MAX_COPIED_BYTES: usize = 32 * 1024;
+
+/// Files are identified by their stems, such as `controls` or `leptos`.
+#[derive(Default)]
+pub(super) struct Grouping<'a> {
+    pub(super) modules_by_file: BTreeMap<String, Vec<&'a [u8]>>,
+    pub(super) files_by_chunk: BTreeMap<String, Vec<String>>,
+}
+
+impl<'a> Grouping<'a> {
+    /// Assigns each side module to one or more files. `side_code` has the contents of [`SplitModules::side_modules`].
+    pub(super) fn new(modules: &SplitModules, side_code: &'a [Vec<u8>]) -> Self {
+        let mut grouping = Self::default();
+        for (path, code) in modules.side_modules.iter().zip(side_code) {
+            let users = modules.modules_by_chunk.iter().filter(|(_, paths)| paths.contains(path));
+            let users: Vec<&str> = users.map(|(chunk, _)| chunk.as_str()).collect();
+            let mut assigned_files = BTreeSet::new();
+            for user in &users {
+                let stem = choose_file(user, &users, code.len());
+                if assigned_files.insert(stem.clone()) {
+                    grouping.modules_by_file.entry(stem.clone()).or_default().push(code);
+                }
+                let chunk_files = grouping.files_by_chunk.entry((*user).to_owned()).or_default();
+                if !chunk_files.contains(&stem) {
+                    chunk_files.push(stem);
+                }
+            }
+        }
+        grouping
+    }
+}
+
+/// The chunks of `ui::components` that are only ever loaded together with `controls`.
+const LAB_COMPONENTS: [&str; 4] = ["details", "menus", "playground", "remote"];
+/// The chunks of `ui::components` that a page can load without a lab.
+const STANDALONE_COMPONENTS: [&str; 4] = ["history", "files", "presenter", "repair"];
+/// The chunks that only a Web Worker loads.
+const WORKERS: [&str; 2] = ["attack_worker", "repair_worker"];
+/// These chunks are fetched together with `controls`, on pages that need them.
+const ILLUSTRATIONS: [&str; 3] = ["drawings", "scenes", "request_scenes"];
+
+/// Returns the file in which `chunk` finds a module of `size` bytes that all these `users` need.
+fn choose_file(chunk: &str, users: &[&str], size: usize) -> String {
+    if users.iter().any(|user| WORKERS.contains(user)) {
+        choose_with_workers(chunk, users, size)
+    } else if users.iter().any(|user| is_tab(user)) {
+        choose_with_tabs(chunk, users, size)
+    } else {
+        choose_with_components(chunk, users, size)
+    }
+}
+
+/// Workers get their own copies, so they don't affect the page's files. They only share the script interpreter.
+fn choose_with_workers(chunk: &str, users: &[&str], size: usize) -> String {
+    let page_users: Vec<&str> = users.iter().copied().filter(|user| !WORKERS.contains(user)).collect();
+    match page_users.iter().find(|user| user.starts_with("scripts")) {
+        Some(interpreter) if chunk == "repair_worker" => choose_file(interpreter, &page_users, size),
+        _ if WORKERS.contains(&chunk) => chunk.to_owned(),
+        _ => choose_file(chunk, &page_users, size),
+    }
+}
+
+/// Tabs are always loaded with `details`, so that chunk holds their common code. Each tab has a copy of the rest.
+fn choose_with_tabs(chunk: &str, users: &[&str], size: usize) -> String {
+    let (tabs, mut other_users): (Vec<&str>, Vec<&str>) = users.iter().partition(|user| is_tab(user));
+    // Most labs open on `tab_machines`, which should not wait for code that it doesn't use.
+    let is_popular = tabs.len() > 2 && tabs.contains(&"tab_machines");
+    let is_common = is_popular || other_users.contains(&"details") || other_users.contains(&"controls");
+    if is_common && !other_users.contains(&"details") {
+        other_users.insert(0, "details");
+    }
+    if !is_tab(chunk) {
+        choose_file(chunk, &other_users, size)
+    } else if is_common {
+        choose_file("details", &other_users, size)
+    } else {
+        chunk.to_owned()
+    }
+}
+
+/// Components add nothing to the labs' files, so a reader who only plays a lab fetches none of their code.
+fn choose_with_components(chunk: &str, users: &[&str], size: usize) -> String {
+    let (components, lab_users): (Vec<&str>, Vec<&str>) = users.iter().partition(|user| is_component(user));
+    let is_large = size > MAX_COPIED_BYTES;
+    let is_used_by_controls = lab_users.contains(&"controls");
+    if is_large && is_used_by_controls && components.iter().any(|user| STANDALONE_COMPONENTS.contains(user)) {
+        "common".to_owned()
+    } else if !is_component(chunk) {
+        choose_for_labs(chunk, &lab_users, is_large)
+    } else if is_used_by_controls && LAB_COMPONENTS.contains(&chunk) {
+        choose_for_labs("controls", &lab_users, is_large)
+    } else if !is_used_by_controls && components.contains(&"details") && components.contains(&"menus") {
+        "leptos".to_owned()
+    } else if is_large && components.len() > 1 {
+        components.join("-")
+    } else {
+        chunk.to_owned()
+    }
+}
+
+/// Shared code that most pages need soon after mounting a lab goes into the file `later`. Any other small module is
+/// copied into each user's file, so that a lab never waits for code that only others need.
+fn choose_for_labs(chunk: &str, users: &[&str], is_large: bool) -> String {
+    let is_used_by_controls = users.contains(&"controls");
+    let mut users = users.to_vec();
+    if is_used_by_controls {
+        users.retain(|user| !ILLUSTRATIONS.contains(user));
+    }
+    let protocol = chunk.trim_end_matches("_queries");
+    match users[..] {
+        [only_user] => only_user.to_owned(),
+        _ if users.iter().all(|user| user.trim_end_matches("_queries") == protocol) => protocol.to_owned(),
+        _ if is_large && !is_used_by_controls => users.join("-"),
+        _ if users.contains(&"drawings") && users.iter().all(|user| is_fetched_after_mounting(user)) => {
+            "later".to_owned()
+        }
+        _ if is_used_by_controls && is_fetched_after_mounting(chunk) => "later".to_owned(),
+        _ if users.contains(&protocol) => protocol.to_owned(),
+        _ => chunk.to_owned(),
+    }
+}
+
+fn is_tab(chunk: &str) -> bool {
+    chunk.starts_with("tab_")
+}
+
+fn is_component(chunk: &str) -> bool {
+    LAB_COMPONENTS.contains(&chunk) || STANDALONE_COMPONENTS.contains(&chunk)
+}
+
+fn is_fetched_after_mounting(chunk: &str) -> bool {
+    chunk == "controls" || ILLUSTRATIONS.contains(&chunk) || chunk.ends_with("_queries")
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn files(users: &[&str], size: usize) -> Vec<String> {
+        users.iter().map(|chunk| choose_file(chunk, users, size)).collect()
+    }
+
+    #[test]
+    fn protocols_copy_small_shared_modules_and_share_large_ones() {
+        assert_eq!(files(&["load", "load_queries", "quorum_queries"], 100), ["load", "load", "quorum_queries"]);
+        assert_eq!(files(&["load", "load_queries"], 2 * MAX_COPIED_BYTES), ["load", "load"]);
+        assert_eq!(files(&["load", "quorum"], 2 * MAX_COPIED_BYTES), ["load-quorum", "load-quorum"]);
+    }
+
+    #[test]
+    fn code_needed_soon_after_mounting_is_not_copied() {
+        assert_eq!(files(&["details", "controls"], 100), ["controls", "controls"]);
+        assert_eq!(files(&["load_queries", "controls"], 100), ["later", "later"]);
+        assert_eq!(files(&["drawings", "load_queries"], 100), ["later", "later"]);
+    }
+
+    #[test]
+    fn components_share_leptos_and_change_nothing_for_other_chunks() {
+        assert_eq!(
+            files(&["details", "controls", "playground"], 2 * MAX_COPIED_BYTES),
+            ["controls", "controls", "controls"]
+        );
+        assert_eq!(files(&["details", "playground"], 100), ["details", "playground"]);
+        assert_eq!(files(&["details", "history", "menus"], 100), ["leptos"; 3]);
+        assert_eq!(files(&["controls", "history"], 100), ["controls", "history"]);
+        assert_eq!(files(&["controls", "history"], 2 * MAX_COPIED_BYTES), ["common"; 2]);
+    }
+
+    #[test]
+    fn details_holds_only_the_code_that_most_tabs_need() {
+        assert_eq!(files(&["tab_machines", "tab_results"], 100), ["tab_machines", "tab_results"]);
+        assert_eq!(files(&["tab_machines", "tab_results", "tab_export"], 100), ["details"; 3]);
+        assert_eq!(files(&["tab_logs", "tab_results", "tab_export"], 100), ["tab_logs", "tab_results", "tab_export"]);
+        assert_eq!(files(&["controls", "tab_export"], 100), ["controls"; 2]);
+    }
+
+    #[test]
+    fn workers_change_nothing_for_the_page_and_share_only_the_interpreter() {
+        assert_eq!(files(&["attack_worker", "controls"], 100), ["attack_worker", "controls"]);
+        assert_eq!(files(&["repair_worker", "scripts", "scripts_queries"], 2 * MAX_COPIED_BYTES), ["scripts"; 3]);
+    }
+
+    #[test]
+    fn a_protocol_does_not_wait_for_later_files() {
+        assert_eq!(files(&["load", "controls", "quorum_queries"], 100), ["load", "later", "later"]);
+    }
+}
