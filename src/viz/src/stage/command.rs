@@ -295,7 +295,7 @@ impl Command {
 #[cfg(test)]
 mod tests {
     /// The sources that write prerendered controls.
-    const SOURCES: [&str; 11] = [
+    const SOURCES: [&str; 12] = [
         include_str!("../panels/menu.rs"),
         include_str!("../panels/sides.rs"),
         include_str!("../panels/text_view.rs"),
@@ -306,7 +306,8 @@ mod tests {
         include_str!("timeline/runs.rs"),
         include_str!("timeline/scripted.rs"),
         include_str!("transport.rs"),
-        include_str!("../../../site-generator/src/plate.rs"),
+        include_str!("../../../site-generator/src/blocks/challenge.rs"),
+        include_str!("../../../site-generator/src/blocks/prediction.rs"),
     ];
 
     #[test]
