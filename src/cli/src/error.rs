@@ -32,8 +32,8 @@ impl From<history_formats::Problem> for CliError {
     }
 }
 
-impl From<site_generator::Problem> for CliError {
-    fn from(error: site_generator::Problem) -> Self {
+impl From<site_generator::Error> for CliError {
+    fn from(error: site_generator::Error) -> Self {
         Self(error.to_string())
     }
 }

@@ -41,7 +41,7 @@ describe('an address', () => {
       const context = await browser.newContext({ javaScriptEnabled });
       const page = await context.newPage();
       const theme = /src="[./]*(theme-[^"]+)"/.exec(await (await fetch(site.at('glossary/'))).text())[1];
-      // The lines of `prerender::moved` that lead on.
+      // The lines of `site_generator::pages::redirect` that lead on.
       await page.route('**/agreement/once/', (route) => route.fulfill({
         contentType: 'text/html',
         body: `<!doctype html><title>Moved</title><meta http-equiv="refresh" content="0; url=../../${pages.lesson}"><script src="../../${theme}"></script>`,

@@ -32,7 +32,7 @@ const EDITS: [Edit; 5] = [
         insertion: " now",
         goal_ms: 15_000,
     },
-    Edit { file: "src/protocols/raft/src/words.rs", anchor: "becomes leader", insertion: " now", goal_ms: 30_000 },
+    Edit { file: "src/protocols/raft/src/words/mod.rs", anchor: "becomes leader", insertion: " now", goal_ms: 30_000 },
 ];
 
 pub(super) fn run(project: &Project) -> Result<MissedGoals> {

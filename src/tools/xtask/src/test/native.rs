@@ -17,7 +17,7 @@ const SEEDS_PERCENT_VAR: &str = "CUTSET_SEEDS_PERCENT";
 /// Each lab in `tests/hunt` has a line with this prefix, followed by its seed count and any other flags.
 const HUNT_LINE_PREFIX: &str = "# hunt: --seeds 0..";
 /// `cutset hunt` prints this when it had to cut runs short.
-const LIMIT_WARNING: &str = "A limit of the simulator stopped";
+const LIMIT_WARNING: &str = "hit a limit of the simulator";
 
 pub(super) fn run_quick_tests(project: &Project) -> Result<String> {
     run_captured(&mut cargo_test(project))
