@@ -11,7 +11,7 @@ use crate::error::Error;
 use crate::util::disk_cache::{CacheKey, DiskCache};
 use crate::util::{files, parallel, process};
 
-const SHRINK_SCRIPT: &str = include_str!("shrink.mjs");
+const SHRINK_SCRIPT: &str = include_str!("smaller.mjs");
 
 pub(super) struct Binaryen<'a> {
     /// The folder `node_modules/binaryen`.

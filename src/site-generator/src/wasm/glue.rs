@@ -46,7 +46,7 @@ fn replace_init(glue: &str) -> Result<String, Error> {
     let Some((before_init, _)) = glue.split_once("async function __wbg_load(") else {
         return Err(Error::Asset("wasm-bindgen's glue has no `__wbg_load`; has its version changed?".to_owned()));
     };
-    Ok([before_init, include_str!("init.js")].concat())
+    Ok([before_init, include_str!("start.js")].concat())
 }
 
 /// Replaces the imports of [`LOADER`] with a stub that reports success at once. That is correct because `boot.js` loads

@@ -10,7 +10,7 @@ use maud::{DOCTYPE, Markup, PreEscaped, html};
 use model::words::count_with_noun;
 
 const STYLE: &str = include_str!("style.css");
-const SCRIPT: &str = include_str!("navigation.js");
+const SCRIPT: &str = include_str!("jumps.js");
 /// Stops the browser from fetching anything, whatever the history contains.
 const CONTENT_SECURITY_POLICY: &str =
     "default-src 'none'; style-src 'unsafe-inline'; script-src 'unsafe-inline'; base-uri 'none'";

@@ -1,23 +1,23 @@
-// Shrinks WASM files in place: node --input-type=module --eval THIS_SCRIPT BINARYEN_INDEX_JS FILE...
-// It calls Binaryen's library, because Node would compile `wasm-opt` again for each file.
+// Makes WASM smaller, each file in its place: node -e "this text" <Binaryen's index.js> <files>.
+// It calls Binaryen's library, because its program, `wasm-opt`, would be compiled again for each of the many files.
 import { readFileSync, writeFileSync } from 'node:fs';
 import { pathToFileURL } from 'node:url';
 
 const [, library, ...files] = process.argv;
 const { default: binaryen } = await import(pathToFileURL(library));
 
-// The equivalent of `wasm-opt -Oz`.
+// What the program does for `-Oz`.
 binaryen.setOptimizeLevel(2);
 binaryen.setShrinkLevel(2);
 binaryen.setDebugInfo(false);
 binaryen.setGenerateStackIR(true);
 binaryen.setOptimizeStackIR(true);
-// The first kilobyte of memory is the far end of the stack, so it holds no data.
+// Nothing of ours lies in the first kilobyte of memory: that is the end of the stack.
 binaryen.setLowMemoryUnused(true);
-// Without inlining, the WASM is larger but compresses to 5% less, because its functions resemble each other.
+// Functions that stay apart make the WASM larger, and 5 % smaller once it is compressed: they resemble each other.
 binaryen.setOneCallerInlineMaxSize(0);
 binaryen.addPassToSkip('local-cse');
-// The features that Rust enables by default. Split modules don't declare them.
+// What Rust takes for granted. A part of a module does not say it of itself.
 const { BulkMemory, BulkMemoryOpt, Multivalue, MutableGlobals, NontrappingFPToInt, ReferenceTypes, SignExt } = binaryen.Features;
 
 for (const file of files) {
