@@ -1,18 +1,40 @@
-//! Lessons: Markdown with front matter and lab blocks, read into a typed course.
+//! Reads a folder of Markdown and TOML files into a [`Course`], and replays what its lessons claim.
+//!
+//! Reading is a one-way pipeline: `load` → `parse` → `resolve` → `checks`. Start at `read.rs`, which drives it.
+//! The crate's README describes each stage.
 
+mod cache;
+mod checks;
 pub mod claims;
-mod course;
+pub mod lab_file;
+mod load;
+mod parse;
 pub mod problem;
 mod read;
 pub mod repair;
-pub mod routes;
-pub mod saved;
+mod resolve;
+mod snippet;
 mod stock;
 pub mod transcript;
-pub mod whole;
-pub mod worksheet;
+mod types;
 
-pub use course::*;
-pub use problem::Problem;
-pub use read::{ReadCache, lab_file};
-pub use stock::Stock;
+pub use cache::ReadCache;
+pub use checks::teaching::teaching_warnings;
+pub use load::{Stock, text_file};
+pub use problem::{Problem, ProblemKind};
+pub use types::*;
+
+// Aliases.
+use types as course;
+pub mod saved {
+    pub use crate::load::text_file::{decode as text_of, read as text};
+}
+pub mod whole {
+    pub use crate::checks::teaching::teaching_warnings as missing;
+    pub fn practice_minutes(page: &crate::Page) -> Option<usize> {
+        page.practice_minutes()
+    }
+}
+
+#[cfg(test)]
+mod tests;

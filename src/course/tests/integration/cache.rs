@@ -1,4 +1,4 @@
-//! A cached read gives what a fresh read gives, whatever was edited in between.
+//! A cached read always equals a fresh read.
 
 use std::fs;
 use std::path::Path;
@@ -9,9 +9,10 @@ use course::{Course, ReadCache};
 fn a_cached_read_follows_every_edit() {
     let fixture = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/fixture");
     let dir = Path::new(env!("CARGO_TARGET_TMPDIR")).join(format!("cache-{}", std::process::id()));
-    let (map, home, lesson) = ("course.toml", "home.md", "agreement/leaders.md");
+    let manifest = "course.toml";
+    let lesson = "agreement/leaders.md";
     fs::create_dir_all(dir.join("agreement")).unwrap();
-    for file in [map, home, lesson] {
+    for file in [manifest, "home.md", lesson] {
         fs::copy(fixture.join(file), dir.join(file)).unwrap();
     }
     let term = "[[term]]\nterm = \"quorum\"\ndefinition = \"Enough nodes.\"\nlesson = \"leaders\"\n";
@@ -22,10 +23,10 @@ fn a_cached_read_follows_every_edit() {
     for (file, old, new, is_valid) in [
         (lesson, "## Two labs", "## Two labs\n\nA [quorum](term:quorum) decides.", true),
         ("glossary.toml", "Enough nodes.", "Enough machines.", true),
-        (map, "title = \"Leaders\"", "title = \"Chiefs\"", false),
-        (map, "title = \"Chiefs\"", "title = \"Leaders\"", true),
+        (manifest, "title = \"Leaders\"", "title = \"Chiefs\"", false),
+        (manifest, "title = \"Chiefs\"", "title = \"Leaders\"", true),
         (lesson, "decides.", "decides [here](#nowhere).", false),
-        (map, "One lesson.", "Only one lesson.", false),
+        (manifest, "One lesson.", "Only one lesson.", false),
         (lesson, "[here](#nowhere)", "{{2 *}}", false),
         (lesson, "{{2 *}}", "{{split 6s leaders}}", true),
         (lesson, "\ntime = \"3s\"", "\ntime = \"9s\"", true),

@@ -3,8 +3,8 @@
 use std::path::Path;
 use std::sync::LazyLock;
 
-use course::{Block, Origin};
-use course::{Course, Stock};
+use course::problem::Markup;
+use course::{Block, Course, Origin, ProblemKind, Stock};
 
 use crate::common::read_with;
 
@@ -14,8 +14,8 @@ static STOCK: LazyLock<Stock> =
 const LAB: &str = "```lab\nid = 'l'\ntitle = 'T'\ncaption = 'C'\nprotocol = 'raft'\nnodes = ['A', 'B', 'C']\n";
 
 /// Reads a course whose `lessons/ours.md` has this text.
-fn read(map: &str, text: &str) -> Result<Course, String> {
-    read_with(&STOCK, &[("course.toml", map), ("lessons/ours.md", &format!("+++\ntitle = 'Ours'\n+++\n{text}"))])
+fn read(manifest: &str, text: &str) -> Result<Course, String> {
+    read_with(&STOCK, &[("course.toml", manifest), ("lessons/ours.md", &format!("+++\ntitle = 'Ours'\n+++\n{text}"))])
 }
 
 fn read_alone(text: &str) -> Result<Course, String> {
@@ -24,7 +24,7 @@ fn read_alone(text: &str) -> Result<Course, String> {
 
 fn prose(course: &Course, id: &str) -> String {
     let html = |block: &Block| if let Block::Html(html) = block { html.clone() } else { String::new() };
-    course.lesson(id).expect("it is in the course").page.body.iter().map(html).collect()
+    course.lesson(id).expect("the lesson is in the course").page.body.iter().map(html).collect()
 }
 
 #[test]
@@ -37,7 +37,7 @@ fn a_title_is_all_that_a_lesson_needs() {
     assert_eq!((course.glossary.len(), course.symptoms.len(), course.warnings.len()), (0, 0, 0));
 }
 
-/// In either half, each lesson misses some of those that it links to, and has the others in the wrong order.
+/// Takes every second lesson in reverse, so that some links lose their target and the rest change direction.
 #[test]
 fn stock_lessons_can_be_left_out_and_reordered() {
     for half in 0..2 {
@@ -49,13 +49,15 @@ fn stock_lessons_can_be_left_out_and_reordered() {
             assert!(!prose(&course, &lesson.id).contains("esson #"), "{}", lesson.id);
             assert!(lesson.page.terms.iter().all(|id| course.glossary.iter().any(|term| term.id == *id)));
         }
-        assert!(!course.symptoms.is_empty() && course.symptoms.iter().all(|it| ids.contains(&it.target.lesson)));
-        assert_eq!(course::whole::missing(&course), []);
+        assert!(
+            !course.symptoms.is_empty() && course.symptoms.iter().all(|symptom| ids.contains(&symptom.target.lesson))
+        );
+        assert_eq!(course::teaching_warnings(&course), []);
     }
 }
 
 #[test]
-fn a_link_to_a_lesson_that_is_left_out_keeps_its_words() {
+fn a_link_to_an_omitted_lesson_becomes_text() {
     let text = "[Lesson #](lesson:quorums#x) on [votes](lesson:quorums), and [lesson #](lesson:there-is-no-now).";
     let course = read("title = 'T'\nlessons = ['ours', 'there-is-no-now']", text).unwrap();
     let link = "<a href=\"../../lessons/there-is-no-now/\">lesson\u{a0}2</a>";
@@ -63,40 +65,41 @@ fn a_link_to_a_lesson_that_is_left_out_keeps_its_words() {
 }
 
 #[test]
-fn a_copy_of_the_stock_course_can_drop_lessons_from_its_map() {
+fn a_copy_of_the_stock_course_can_drop_lessons_from_its_manifest() {
     let content = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../content");
     let names = ["home.md", "workshops.md", "glossary.toml", "routes.toml", "symptoms.toml"];
     let names = names.into_iter().chain(["agreement/electing-a-leader.md", "agreement/the-replicated-log.md"]);
     let texts: Vec<_> = names.map(|name| (name, std::fs::read_to_string(content.join(name)).unwrap())).collect();
-    let map = "title = 'T'\n[[part]]\nid = 'agreement'\ntitle = 'A'\n[[part.lesson]]\n\
+    let manifest = "title = 'T'\n[[part]]\nid = 'agreement'\ntitle = 'A'\n[[part.lesson]]\n\
                id = 'electing-a-leader'\nnumber = 16\ntitle = 'Electing a leader'\nblurb = 'B'";
-    let files: Vec<_> = texts.iter().map(|(name, text)| (*name, &**text)).chain([("course.toml", map)]).collect();
+    let files: Vec<_> = texts.iter().map(|(name, text)| (*name, &**text)).chain([("course.toml", manifest)]).collect();
     let course = read_with(&STOCK, &files).unwrap();
     let lessons: Vec<_> = course.lessons().map(|lesson| (lesson.meta.number, lesson.page.origin)).collect();
     assert_eq!(lessons, [(1, Origin::Adapted)]);
 }
 
 #[test]
-fn a_track_may_say_what_people_know() {
+fn a_track_can_declare_prerequisites_as_known() {
     let warnings = |known: &str| {
-        let map = "title = 'T'\nlessons = ['ours', 'slow-dead-or-lost']\n[[track]]\ntitle = 'T'\n";
-        let course = read(&format!("{map}lessons = ['slow-dead-or-lost']\nknown = [{known}]"), "").unwrap();
-        course.warnings.iter().map(|warning| warning.help.clone()).collect::<Vec<_>>()
+        let manifest = "title = 'T'\nlessons = ['ours', 'slow-dead-or-lost']\n[[track]]\ntitle = 'T'\n";
+        let course = read(&format!("{manifest}lessons = ['slow-dead-or-lost']\nknown = [{known}]"), "").unwrap();
+        course.warnings.iter().map(|warning| warning.kind.help()).collect::<Vec<_>>()
     };
     assert_eq!(warnings(""), ["put that one before it, or add it to `known`"]);
     assert_eq!(warnings("'the-computer-you-didnt-know-existed'"), [""; 0]);
 }
 
 #[test]
-fn all_mistakes_are_told_in_one_round_and_none_that_follows_from_another() {
-    let map = "title = 'T'\npromis = 'P'\nlessons = ['ours', 'quorum']\n[[track]]\ntitle = 'T'\nlessons = ['ours']";
+fn all_errors_are_reported_at_once_without_follow_on_errors() {
+    let manifest =
+        "title = 'T'\npromis = 'P'\nlessons = ['ours', 'quorum']\n[[track]]\ntitle = 'T'\nlessons = ['ours']";
     let text = format!(
         "[Play](<play:l 0s..1s>) [it](#l@1s), or [the other](<play:m 0s..1s>).\n\n\
          {LAB}sead = 1\nslowed = 'x'\n[raft]\nhartbeat = '1s'\npre_vot = true\n\
          [[at]]\ntime = 5\ndo = {{ crash = 'A' }}\n[[at]]\ntime = '1s'\ndo = {{ crash = 'X' }}\n```\n\n\
          ```predict\nid = 'p'\nlab = 'l'\nat = '1s'\nchoices = [\n  'a',\n  'b',\n]\nquestion = “Q”\n```\n"
     );
-    let told = read(map, &text).unwrap_err();
+    let errors = read(manifest, &text).unwrap_err();
     let expected = [
         "course.toml:2: unknown key `promis`",
         "course.toml:3: there is no lesson `quorum`; did you mean `quorums`?",
@@ -111,12 +114,12 @@ fn all_mistakes_are_told_in_one_round_and_none_that_follows_from_another() {
         "lessons/ours.md:25: `because` is missing",
         "lessons/ours.md:33: this value is in curly quotes",
     ];
-    assert_eq!(told.lines().count(), expected.len(), "{told}");
-    assert!(told.lines().zip(expected).all(|(line, start)| line.starts_with(start)), "{told}");
+    assert_eq!(errors.lines().count(), expected.len(), "{errors}");
+    assert!(errors.lines().zip(expected).all(|(line, start)| line.starts_with(start)), "{errors}");
 }
 
 #[test]
-fn html_stays_text() {
+fn raw_html_is_escaped() {
     let course = read_alone("A Vec<u8>.\n\n<script>\nx\n</script>\n\n<!--\nhidden\n-->\n\n## On <b>\n").unwrap();
     let html = prose(&course, "ours");
     assert!(html.starts_with("<p>A Vec&lt;u8&gt;.</p>\n<p>&lt;script&gt;\nx\n&lt;/script&gt;\n</p>\n<h2"), "{html}");
@@ -126,12 +129,16 @@ fn html_stays_text() {
 #[test]
 fn markup_that_ends_up_as_text_gets_a_warning() {
     let text = format!("[Play](play:l 0s..1s), or [write](mailto:a@example.org).\n\nA<br>B `](play:`\n\n{LAB}```\n");
-    let warnings: Vec<_> = read_alone(&text).unwrap().warnings.into_iter().map(|it| (it.line, it.what)).collect();
-    assert_eq!(warnings, [(4, "this control is shown as text".into()), (6, "HTML is shown as text".into())]);
+    let warnings: Vec<_> =
+        read_alone(&text).unwrap().warnings.into_iter().map(|warning| (warning.line, warning.kind)).collect();
+    assert_eq!(
+        warnings,
+        [(4, ProblemKind::LiteralMarkup(Markup::Control)), (6, ProblemKind::LiteralMarkup(Markup::Html))]
+    );
 }
 
 #[test]
-fn common_slips_are_answered_with_what_to_write() {
+fn common_slips_get_specific_help() {
     let predict = "```predict\nid = 'p'\nquestion = 'Q'\nchoices = ['Yes', 'No']\nanswer = 'No'\nbecause = 'B'\n";
     for (text, help) in [
         ("[It](../quorums.md)".to_owned(), "by its id: lesson:quorums"),
@@ -139,13 +146,13 @@ fn common_slips_are_answered_with_what_to_write() {
         (format!("{LAB}picture = 'load'\n```"), "below a line `[stake]`"),
         (format!("{LAB}```\n{predict}lab = 'l'\nat = '1s'\n```"), "write answer = \"b\""),
     ] {
-        let told = read_alone(&text).unwrap_err();
-        assert!(told.ends_with(help) && told.lines().count() == 1, "{told}");
+        let errors = read_alone(&text).unwrap_err();
+        assert!(errors.ends_with(help) && errors.lines().count() == 1, "{errors}");
     }
 }
 
 #[test]
-fn what_is_too_large_is_refused() {
+fn size_limits_are_enforced() {
     let too_long = read_alone(&"word ".repeat(300_000)).unwrap_err();
     assert_eq!(too_long, "lessons/ours.md: the file has 1465 KiB; split it: the limit is 1 MiB");
     let labs: String = (0..210).map(|n| format!("{}```\n", LAB.replace("'l'", &format!("'l{n}'")))).collect();
@@ -153,4 +160,11 @@ fn what_is_too_large_is_refused() {
     let ids: Vec<String> = (0..101).map(|n| format!("l{n}")).collect();
     let too_many = read(&format!("title = 'T'\nlessons = {ids:?}"), "").unwrap_err();
     assert_eq!(too_many, "course.toml:1: the course has 101 lessons; split it: the limit is 100");
+}
+
+#[test]
+fn a_lesson_that_is_listed_twice_reports_its_errors_once() {
+    let errors = read("title = 'T'\nlessons = ['ours', 'ours']", "![x](y.png)").unwrap_err();
+    let locations: Vec<&str> = errors.lines().filter_map(|line| line.split(": ").next()).collect();
+    assert_eq!(locations, ["course.toml:2", "lessons/ours.md:4"]);
 }

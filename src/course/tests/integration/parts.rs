@@ -1,12 +1,10 @@
-//! The parts of a lesson beside its prose and labs: what is wrong with them is told with file and line, and what a
-//! whole lesson lacks is found.
+//! Terms, computed values, recalls, speaker notes and other features of a lesson, and the teaching warnings about them.
 
 use crate::common;
 
-use course::Block;
-use course::{Course, claims, whole};
+use course::{Block, Course, ProblemKind, claims, teaching_warnings};
 
-fn map() -> String {
+fn manifest() -> String {
     common::map("part", &["one", "two", "three"])
 }
 
@@ -18,7 +16,7 @@ also = ["failover"]
 not = ["fail-over"]
 "#;
 
-/// Lesson 2, without a fault. Its lab's challenge is prevented by a step that a leader takes by itself.
+/// A valid lesson 2. `check_quorum` prevents its challenge, because an isolated leader then steps down.
 const LESSON: &str = r#"+++
 number = 2
 title = "Two"
@@ -29,14 +27,14 @@ misconception = "It works."
 takeaways = ["One vote a term."]
 
 [incident]
-title = "Told"
+title = "Outage"
 who = "Somebody"
 date = "1 May 2020"
-url = "https://example.org/told"
+url = "https://example.org/outage"
 
 [[sources]]
-title = "Told"
-url = "https://example.org/told"
+title = "Outage"
+url = "https://example.org/outage"
 +++
 
 It can [fail over](term:fail-over), with {{first 20s elections}} election in all.
@@ -91,26 +89,26 @@ from = "one"
 "#;
 
 fn read(lesson: &str, glossary: &str) -> Result<Course, String> {
-    let map = map();
+    let manifest = manifest();
     let files =
-        [("course.toml", &*map), ("home.md", common::HOME), ("glossary.toml", glossary), ("part/two.md", lesson)];
+        [("course.toml", &*manifest), ("home.md", common::HOME), ("glossary.toml", glossary), ("part/two.md", lesson)];
     common::read(&files)
 }
 
-/// With `from` replaced by `to`, the lesson is refused with exactly this.
+/// Asserts that replacing `from` with `to` in [`LESSON`] causes exactly the expected errors.
 #[track_caller]
-fn check(from: &str, to: &str, expected: &str) {
-    assert!(LESSON.contains(from), "the lesson has `{from}`");
-    let told = read(&LESSON.replacen(from, to, 1), GLOSSARY).expect_err("the lesson should be refused");
-    assert_eq!(told, format!("part/two.md:{expected}"));
+fn assert_error(from: &str, to: &str, expected: &str) {
+    assert!(LESSON.contains(from), "the lesson doesn't contain `{from}`");
+    let errors = read(&LESSON.replacen(from, to, 1), GLOSSARY).expect_err("the lesson is invalid");
+    assert_eq!(errors, format!("part/two.md:{expected}"));
 }
 
 fn course() -> Course {
-    read(LESSON, GLOSSARY).expect("the lesson is without fault")
+    read(LESSON, GLOSSARY).expect("the lesson is valid")
 }
 
 #[test]
-fn the_parts_of_a_lesson_are_read() {
+fn terms_values_notes_and_recalls_are_read() {
     let course = course();
     let page = &course.lesson("two").unwrap().page;
     let Block::Html(prose) = &page.body[0] else { panic!("prose comes first") };
@@ -128,21 +126,25 @@ fn the_parts_of_a_lesson_are_read() {
 }
 
 #[test]
-fn a_term_is_spelled_as_the_glossary_does_and_marked_once() {
+fn a_term_must_match_the_glossary_and_be_marked_once() {
     let marked = "[fail over](term:fail-over)";
-    check(marked, "[Failover](term:failover)", "21: the glossary has no term `failover`; did you mean `fail-over`?");
-    check(
+    assert_error(
+        marked,
+        "[Failover](term:failover)",
+        "21: the glossary has no term `failover`; did you mean `fail-over`?",
+    );
+    assert_error(
         marked,
         "[fails over](term:fail-over)",
-        "21: the glossary does not write `fail over` as `fails over`; write `fail over`, or add the other to `also`",
+        "21: the glossary doesn't list `fails over` as a form of `fail over`; write `fail over`, or add this form to `also`",
     );
-    check(marked, "Fail-over", "21: the course does not say `fail-over`; write `fail over`");
-    check(
+    assert_error(marked, "Fail-over", "21: the glossary forbids `fail-over`; write `fail over`");
+    assert_error(
         "It broke.",
         "It did [fail over](term:fail-over).",
         "63: the term `fail over` is marked twice on this page; mark its first use only",
     );
-    check(
+    assert_error(
         "ask = \"Who leads?\"",
         "ask = \"[fail over](term:fail-over)?\"",
         "58: a term can't be marked here; mark it in the lesson's text",
@@ -151,64 +153,73 @@ fn a_term_is_spelled_as_the_glossary_does_and_marked_once() {
 
 #[test]
 fn the_glossary_names_lessons_that_exist_and_each_term_once() {
-    let told = |from: &str, to: &str| read(LESSON, &GLOSSARY.replace(from, to)).unwrap_err();
-    assert_eq!(told("\"two\"", "\"tow\""), "glossary.toml:4: there is no lesson `tow`; did you mean `two`?");
+    let errors_for = |from: &str, to: &str| read(LESSON, &GLOSSARY.replace(from, to)).unwrap_err();
+    assert_eq!(errors_for("\"two\"", "\"tow\""), "glossary.toml:4: there is no lesson `tow`; did you mean `two`?");
     let twice = read(LESSON, &format!("{GLOSSARY}\n{GLOSSARY}")).unwrap_err();
-    assert_eq!(twice, "glossary.toml:9: `fail over` is already explained; line 2 does it");
+    assert_eq!(twice, "glossary.toml:9: `fail over` is already defined on line 2; keep one of the two");
     assert_eq!(
-        told("take *A*'s", "[take](lesson:two)"),
-        "glossary.toml:3: a definition has no links; take the link out: the glossary links the lesson"
+        errors_for("take *A*'s", "[take](lesson:two)"),
+        "glossary.toml:3: a definition can't contain a link; remove it: the glossary links to the lesson"
     );
 }
 
 #[test]
 fn a_value_names_a_lab_a_moment_and_a_measure() {
     let value = "{{first 20s elections}}";
-    let form = "write {{lab moment what}}, such as {{two-leaders 4s leaders}}";
-    check(value, "{{frst 20s elections}}", "21: there is no lab `frst` on this page; did you mean `first`?");
-    check(value, "{{first}}", &format!("21: this is not a value; {form}; not first"));
-    check(value, "{{first soon leaders}}", &format!("21: `soon` is not a moment; {form}; not first soon leaders"));
-    check(
+    let usage = "write {{lab time measure}}, such as {{two-leaders 4s leaders}}";
+    assert_error(value, "{{frst 20s elections}}", "21: there is no lab `frst` on this page; did you mean `first`?");
+    assert_error(value, "{{first}}", &format!("21: `first` is not a value; {usage}"));
+    assert_error(value, "{{first soon leaders}}", &format!("21: `soon` is not a time; {usage}"));
+    assert_error(
         value,
         "{{first 21s leaders}}",
-        "21: this value is of 21000 ms, after the end of lab `first` at 20000 ms; choose an earlier time or raise `until`",
+        "21: this value is at 21000 ms, after the run's end at 20000 ms; choose an earlier time or raise `until`",
     );
-    check(value, "{{first 2s epoch D}}", "21: lab `first` has nothing to measure as `epoch D`");
-    check(value, "{{first 2s leaders", "21: a value is not closed; write {{lab moment what}}, or \\{{ for two braces");
-    check(value, "{{first 2s goodput 1s}}", "21: lab `first` has nothing to measure as `goodput 1s`");
-    check(value, "{{2 * / 3}}", "21: `2 * / 3` can't be worked out");
-    let elsewhere =
-        |line| format!("{line}: a value can't stand here; say it in the text, or write \\{{{{ for two braces");
-    check("\"One vote a term.\"", "\"{{first 2s leaders}}\"", &elsewhere(8));
+    assert_error(value, "{{first 2s epoch D}}", "21: `epoch D` can't be measured in lab `first`");
+    assert_error(value, "{{first 2s leaders", "21: a value is not closed; end it with }}, or \\{{ for two braces");
+    assert_error(value, "{{first 2s goodput 1s}}", "21: `goodput 1s` can't be measured in lab `first`");
+    assert_error(value, "{{2 * / 3}}", "21: `2 * / 3` can't be calculated");
+    let misplaced_at = |line| {
+        format!("{line}: a computed value isn't allowed here; move it to the text, or write \\{{{{ for two braces")
+    };
+    assert_error("\"One vote a term.\"", "\"{{first 2s leaders}}\"", &misplaced_at(8));
 }
 
 #[test]
 fn a_recall_is_about_an_earlier_lesson() {
-    check("from = \"one\"", "from = \"own\"", "68: there is no lesson `own`; did you mean `one`?");
+    assert_error("from = \"one\"", "from = \"own\"", "68: there is no lesson `own`; did you mean `one`?");
     for id in ["two", "three"] {
-        let told = format!(
+        let expected = format!(
             "65: `{id}` does not come before this lesson; ask about an earlier one; only lesson 1 may ask about itself"
         );
-        check("from = \"one\"", &format!("from = \"{id}\""), &told);
+        assert_error("from = \"one\"", &format!("from = \"{id}\""), &expected);
     }
 }
 
 #[test]
-fn notes_say_something_and_take_a_while() {
-    check("ask = \"Who leads?\"\n", "", "56: these notes say nothing; add `ask`, `show` or `warn`");
-    check("minutes = 10\nask", "minutes = 0\nask", "57: `minutes = 0` is not plausible for one note; write 1 to 30");
+fn speaker_notes_need_text_and_plausible_minutes() {
+    assert_error("ask = \"Who leads?\"\n", "", "56: these notes are empty; add `ask`, `show` or `warn`");
+    assert_error(
+        "minutes = 10\nask",
+        "minutes = 0\nask",
+        "57: `minutes = 0` is not plausible for one note; write 1 to 30",
+    );
 }
 
 #[test]
-fn what_prevents_a_challenge_is_another_lab_that_can_be_run() {
-    check("check_quorum = true", "check_quorum = false", "48: `set` changes nothing; set what prevents it");
-    check(
+fn the_settings_that_prevent_a_challenge_must_be_valid_and_differ() {
+    assert_error(
+        "check_quorum = true",
+        "check_quorum = false",
+        "48: `set` changes nothing; give the settings that make the challenge impossible",
+    );
+    assert_error(
         "check_quorum = true",
         "check_quorom = true",
-        "48: with what is set here, the lab is wrong: unknown key `check_quorom` in [raft]; did you mean `check_quorum`?",
+        "48: these settings make the lab invalid: unknown key `check_quorom` in [raft]; did you mean `check_quorum`?",
     );
-    check("seeds = 6", "seeds = 1001", "50: `seeds` can't be 1001; choose 1 to 1000");
-    check(
+    assert_error("seeds = 6", "seeds = 1001", "50: `seeds` can't be 1001; choose 1 to 1000");
+    assert_error(
         "seeds = 6",
         "kinds = [\"cutt\"]",
         "50: there is no kind of fault `cutt`; the kinds are cut, partition, partition-one-way, isolate, crash, torn, \
@@ -218,40 +229,40 @@ fn what_prevents_a_challenge_is_another_lab_that_can_be_run() {
 }
 
 #[test]
-fn what_is_prevented_is_searched_for() {
+fn a_prevention_is_tested_by_a_search() {
     let report = claims::replay(&course());
     assert_eq!(report.searched, 7);
     assert_eq!(report.failed, []);
-    let open = LESSON.replace("check_quorum = true", "pre_vote = true");
-    let report = claims::replay(&read(&open, GLOSSARY).unwrap());
-    let told: Vec<String> = report.failed.iter().map(ToString::to_string).collect();
-    assert!(told[0].contains("part/two.md:48: lab first: claimed that the challenge is prevented; found: its solution reaches the goals at "), "{told:?}");
+    let unprevented = LESSON.replace("check_quorum = true", "pre_vote = true");
+    let report = claims::replay(&read(&unprevented, GLOSSARY).unwrap());
+    let failures: Vec<String> = report.failed.iter().map(ToString::to_string).collect();
+    assert!(failures[0].contains("part/two.md:48: lab first: claimed that the challenge is prevented; found: its solution reaches the goals at "), "{failures:?}");
 }
 
 #[test]
-fn what_a_whole_lesson_lacks_is_found() {
-    let lacks = |lesson: &str| -> Vec<String> {
-        let found = whole::missing(&read(lesson, GLOSSARY).unwrap());
-        found.into_iter().map(|problem| format!("{}: {}", problem.line, problem.what)).collect()
+fn an_incomplete_lesson_gets_teaching_warnings() {
+    let warnings_for = |lesson: &str| -> Vec<String> {
+        let warnings = teaching_warnings(&read(lesson, GLOSSARY).unwrap());
+        warnings.into_iter().map(|problem| format!("{}: {}", problem.line, problem.kind.message())).collect()
     };
-    let always = [
+    let baseline = [
         "1: no real system is named",
         "1: too few labs: 1",
         "1: too few questions about earlier lessons: 1",
         "1: too few questions before a lab: 0",
         "1: words of prose: 14",
-        "65: the lesson `one` is still to come",
+        "65: the lesson `one` isn't written yet",
     ];
-    assert_eq!(lacks(LESSON), always);
-    for (from, to, lack) in [
-        ("misconception = \"It works.\"\n", "", "1: no misconception is met"),
+    assert_eq!(warnings_for(LESSON), baseline);
+    for (from, to, expected) in [
+        ("misconception = \"It works.\"\n", "", "1: the lesson corrects no misconception"),
         ("goals = [\"say what it is\"]", "goals = []", "1: the lesson has no goals"),
         (
-            "[[sources]]\ntitle = \"Told\"\nurl = \"https://example.org/told\"",
-            "[[sources]]\ntitle = \"Told\"\nurl = \"https://example.org\"",
-            "1: the incident's own account is not among the sources",
+            "[[sources]]\ntitle = \"Outage\"\nurl = \"https://example.org/outage\"",
+            "[[sources]]\ntitle = \"Outage\"\nurl = \"https://example.org\"",
+            "1: the incident report is not among the sources",
         ),
-        (" {#incident}", "", "1: no section tells of the incident"),
+        (" {#incident}", "", "1: no section describes the incident"),
         ("leaves_out = \"Everything but *messages*.\"\n", "", "23: lab `first` does not say what its model leaves out"),
         ("point = \"One leads.\"\n", "", "23: lab `first` has no point"),
         ("One leads.", "One leads. Two follow.", "23: lab `first` has more than one point"),
@@ -267,52 +278,65 @@ fn what_a_whole_lesson_lacks_is_found() {
             "56: nothing shows that the answer to `who` is right",
         ),
         ("minutes = 10\nask", "minutes = 5\nask", "1: the speaker notes take 5 minutes, the lesson 10"),
-        ("minutes = 10\ngoals", "minutes = 8\ngoals", "1: its 8 minutes are not what 14 words and the labs take"),
-        ("minutes = 10\ngoals", "minutes = 60\ngoals", "1: its 60 minutes are not what 14 words and the labs take"),
+        (
+            "minutes = 10\ngoals",
+            "minutes = 8\ngoals",
+            "1: 8 minutes don't match the estimate for 14 words and the labs",
+        ),
+        (
+            "minutes = 10\ngoals",
+            "minutes = 60\ngoals",
+            "1: 60 minutes don't match the estimate for 14 words and the labs",
+        ),
         ("[fail over](term:fail-over)", "fail over", "1: the glossary says that this lesson introduces `fail over`"),
     ] {
-        let found = lacks(&LESSON.replacen(from, to, 1));
-        assert!(found.contains(&lack.to_owned()), "{lack}: {found:?}");
+        let warnings = warnings_for(&LESSON.replacen(from, to, 1));
+        assert!(warnings.contains(&expected.to_owned()), "{expected}: {warnings:?}");
     }
 }
 
 #[test]
-fn choices_are_shown_in_any_order_that_has_each_once() {
-    let asked = |order: &str| {
+fn the_order_of_choices_must_be_a_permutation() {
+    let read_with_order = |order: &str| {
         let question = "id = 'who'\nquestion = 'Who?'\nchoices = ['A.', 'B.', 'C.']\nanswer = 'c'\nlab = 'first'\nat = '2s'\nbecause = 'So.'";
         read(&format!("{LESSON}\n```predict\n{question}\norder = '{order}'\n```\n"), GLOSSARY)
     };
-    let course = asked("cab").unwrap();
+    let course = read_with_order("cab").unwrap();
     let question = course.lesson("two").unwrap().page.predicts().next().unwrap();
     assert_eq!((&question.order[..], question.answer, question.answer_shown()), (&[2, 0, 1][..], 2, 0));
-    for wrong in ["ab", "aab", "abcd"] {
-        assert!(asked(wrong).unwrap_err().ends_with("this is no order of the choices; write each of a, b, c once"));
+    for invalid_order in ["ab", "aab", "abcd"] {
+        assert!(
+            read_with_order(invalid_order)
+                .unwrap_err()
+                .ends_with("`order` doesn't match the choices; write each of a, b, c once")
+        );
     }
 }
 
 #[test]
-fn a_track_that_skips_what_its_lessons_build_on_is_read_with_a_warning() {
+fn a_track_that_skips_a_prerequisite_gets_a_warning() {
     let second = LESSON.replace("minutes = 10\ngoals", "minutes = 10\nbuilds_on = ['one']\ngoals");
     let first = "+++\nnumber = 1\ntitle = 'One'\ndeck = 'D'\nminutes = 1\ngoals = []\ntakeaways = []\n+++\n";
     let track = |keys: &str| {
         let page =
             format!("+++\ntitle = 'W'\ndeck = 'D'\n[[track]]\ntitle = 'T'\n{keys}\n+++\n## Tracks {{#tracks}}\n");
-        let map = map();
-        let course = [("course.toml", &*map), ("home.md", common::HOME), ("glossary.toml", GLOSSARY)];
+        let manifest = manifest();
+        let course = [("course.toml", &*manifest), ("home.md", common::HOME), ("glossary.toml", GLOSSARY)];
         common::read(&[course, [("part/one.md", first), ("part/two.md", &second), ("workshops.md", &page)]].concat())
     };
     assert_eq!(track("lessons = ['one', 'two']\nbreaks = { one = 5 }").err(), None);
     for lessons in ["lessons = ['two']", "lessons = ['two', 'one']"] {
-        let warnings = whole::missing(&track(lessons).unwrap());
-        assert!(warnings.iter().any(|warning| warning.what == "`two` builds on `one`, which the track has not taught"));
+        let warnings = teaching_warnings(&track(lessons).unwrap());
+        let expected = ProblemKind::MissingPrerequisite { lesson: "two".into(), prerequisite: "one".into() };
+        assert!(warnings.iter().any(|warning| warning.kind == expected));
     }
     assert!(track("lessons = ['one']\nbreaks = { two = 5 }").unwrap_err().contains("no lesson `two` for this break"));
 }
 
 #[test]
-fn a_picture_is_refused_where_there_is_nothing_for_it_to_draw() {
-    let told = "36: this picture needs a system under load with one tier; leave `picture` out";
-    check("\n[challenge]", "[stake]\npicture = 'load'\n[challenge]", told);
+fn a_picture_that_the_lab_has_no_data_for_is_rejected() {
+    let expected = "36: this picture needs a system under load with one tier; leave `picture` out";
+    assert_error("\n[challenge]", "[stake]\npicture = 'load'\n[challenge]", expected);
 }
 
 #[test]
@@ -324,4 +348,13 @@ fn a_lab_under_load_is_drawn_as_queues_by_default_and_by_the_older_names() {
         let block = course.lesson("two").unwrap().page.lab("shop").unwrap();
         assert_eq!(block.lesson_text.stake.scene(), Some(model::view::scene::SceneKind::Queue), "{stake}");
     }
+}
+
+#[test]
+fn an_error_in_a_lab_is_not_repeated_for_its_prevention() {
+    assert_error(
+        "caption = \"Three nodes.\"",
+        "caption = ''",
+        "27: the caption is empty; say what the reader should see",
+    );
 }

@@ -5,28 +5,28 @@ use course::routes::Target;
 
 use crate::common::{self, COURSE};
 
-const MAP: &str = include_str!("../fixture/course.toml");
+const MANIFEST: &str = include_str!("../fixture/course.toml");
 const LESSON: &str = include_str!("../fixture/agreement/leaders.md");
-const TO_COME: &str = "[[part.lesson]]\nid = \"logs\"\nnumber = 2\ntitle = \"Logs\"\nblurb = \"B\"\n";
+const UNWRITTEN_LESSON: &str = "[[part.lesson]]\nid = \"logs\"\nnumber = 2\ntitle = \"Logs\"\nblurb = \"B\"\n";
 
 /// Reads a course with this file, and a lesson of ten minutes whose second section has the labs and takes seven.
 fn read(file: &str, text: &str) -> Result<Course, String> {
     let notes = |minutes: u32| format!("```notes\nminutes = {minutes}\nask = \"Why?\"\n```\n");
     let sections = format!("## First\n\n{}\n## Two labs\n\n{}\n{}", notes(3), notes(5), notes(2));
     common::read(&[
-        ("course.toml", &format!("{MAP}\n{TO_COME}")),
+        ("course.toml", &format!("{MANIFEST}\n{UNWRITTEN_LESSON}")),
         ("home.md", common::HOME),
         ("agreement/leaders.md", &LESSON.replace("## Two labs\n", &sections)),
         (file, text),
     ])
 }
 
-fn symptom(to: &str) -> Result<Target, String> {
+fn read_symptom_target(to: &str) -> Result<Target, String> {
     let text = format!("[[symptom]]\ntext = \"It's down\"\nto = \"{to}\"\nalso = [\"outage\"]\n");
     read("symptoms.toml", &text).map(|course| course.symptoms[0].target.clone())
 }
 
-fn route(id: &str, stops: &str) -> String {
+fn route_toml(id: &str, stops: &str) -> String {
     format!("[[route]]\nid = \"{id}\"\ntitle = \"T\"\nblurb = \"B\"\nstops = [{stops}]\n")
 }
 
@@ -38,7 +38,7 @@ fn a_target_has_the_number_title_and_minutes_of_its_lesson_or_section() {
         ("leaders#two-labs", (Some("two-labs"), "1.2", "Two labs", 3, 7)),
         ("leaders#split", (Some("split"), "1.2", "Two labs", 3, 7)),
     ] {
-        let Target { anchor, number, title, start, minutes, .. } = symptom(to).unwrap();
+        let Target { anchor, number, title, start, minutes, .. } = read_symptom_target(to).unwrap();
         assert_eq!((anchor.as_deref(), &*number, &*title, start, minutes), expected);
     }
 }
@@ -47,12 +47,12 @@ fn a_target_has_the_number_title_and_minutes_of_its_lesson_or_section() {
 fn a_broken_link_is_reported_with_its_file_and_line() {
     for (to, expected) in [
         ("leader", "there is no lesson `leader`; did you mean `leaders`?"),
-        ("logs", "the lesson `logs` is still to come; lead to one that can be read"),
+        ("logs", "the lesson `logs` isn't written yet; refer to a written one"),
         ("leaders#frist", "there is no section or lab `#frist` in lesson `leaders`; did you mean `first`?"),
         ("leaders#splat", "there is no section or lab `#splat` in lesson `leaders`; did you mean `split`?"),
     ] {
-        assert_eq!(symptom(to).unwrap_err(), format!("symptoms.toml:3: {expected}"));
-        let routes = route("short", &format!("\n{{ to = \"{to}\" }}"));
+        assert_eq!(read_symptom_target(to).unwrap_err(), format!("symptoms.toml:3: {expected}"));
+        let routes = route_toml("short", &format!("\n{{ to = \"{to}\" }}"));
         assert_eq!(read("routes.toml", &routes).unwrap_err(), format!("routes.toml:6: {expected}"));
     }
 }
@@ -60,21 +60,21 @@ fn a_broken_link_is_reported_with_its_file_and_line() {
 #[test]
 fn a_route_takes_as_long_as_its_stops() {
     let stops = r#"{ to = "leaders#first", question = "Who's first?" }, { to = "leaders#split" }"#;
-    let course = read("routes.toml", &route("short", stops)).unwrap();
+    let course = read("routes.toml", &route_toml("short", stops)).unwrap();
     assert_eq!(course.routes[0].minutes(), Some(10));
     assert_eq!(course.routes[0].stops[0].question.as_deref(), Some("Who’s first?"));
     assert!(course.symptoms.is_empty());
 }
 
 #[test]
-fn a_route_needs_an_id_of_its_own_and_distinct_stops() {
+fn a_route_needs_a_unique_id_and_distinct_stops() {
     let stop = r#"{ to = "leaders" }"#;
     for (routes, expected) in [
-        (route("A b", stop), "routes.toml:2: `A b` can't be an id"),
-        (route("a", stop).repeat(2), "routes.toml:7: the id `a` is already taken"),
-        (route("a", ""), "routes.toml:5: the route has no stops"),
-        (route("a", stop).replace("\"T\"", "\"\""), "routes.toml:3: this text is empty"),
-        (route("a", &format!("{stop}, {{ to = \"leaders#first\" }}")), "routes.toml:5: `leaders#first` overlaps"),
+        (route_toml("A b", stop), "routes.toml:2: `A b` can't be an id"),
+        (route_toml("a", stop).repeat(2), "routes.toml:7: the id `a` is already taken"),
+        (route_toml("a", ""), "routes.toml:5: the route has no stops"),
+        (route_toml("a", stop).replace("\"T\"", "\"\""), "routes.toml:3: this text is empty"),
+        (route_toml("a", &format!("{stop}, {{ to = \"leaders#first\" }}")), "routes.toml:5: `leaders#first` overlaps"),
     ] {
         let problem = read("routes.toml", &routes).unwrap_err();
         assert!(problem.starts_with(expected), "{problem}");

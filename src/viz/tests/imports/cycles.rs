@@ -1,4 +1,4 @@
-//! No import cycles among the modules of `app`, `viz`, `check`, `model`, `cli::prerender` and `course::read`.
+//! No import cycles among the modules of `app`, `viz`, `check`, `model`, `cli::prerender` and `course`.
 //!
 //! A module counts as one with its submodules: they may use each other, but two siblings may not.
 
@@ -30,7 +30,7 @@ fn cycles(files: &[(String, String)]) -> Vec<String> {
 #[test]
 fn no_modules_import_each_other() {
     for (name, folder) in
-        [("ui", ""), ("viz", ""), ("check", ""), ("model", ""), ("site-generator", ""), ("course", "read")]
+        [("ui", ""), ("viz", ""), ("check", ""), ("model", ""), ("site-generator", ""), ("course", "")]
     {
         let root = Path::new(env!("CARGO_MANIFEST_DIR")).with_file_name(name).join("src");
         let mut files = Vec::new();

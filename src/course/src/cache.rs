@@ -1,0 +1,51 @@
+//! Keeps lessons between reads of a course, so that only edited files go through the pipeline again.
+
+use std::collections::BTreeMap;
+
+use crate::resolve::catalog::Catalog;
+use crate::resolve::index::CourseIndex;
+use crate::resolve::links::PageLinks;
+use crate::resolve::values::ValueCache;
+use crate::snippet::Snippet;
+use crate::types::Lesson;
+
+/// The state that [`Course::read_cached`](crate::Course::read_cached) reuses.
+#[derive(Debug, Default)]
+pub struct ReadCache {
+    /// Lessons without errors, by file name.
+    lessons: BTreeMap<String, CachedLesson>,
+    /// Besides its file, a lesson depends only on this index and on its title in the manifest.
+    index: CourseIndex,
+    listed_titles: Vec<Option<String>>,
+    pub(crate) values: ValueCache,
+}
+
+#[derive(Debug)]
+struct CachedLesson {
+    text: String,
+    lesson: Lesson,
+    links: PageLinks,
+}
+
+impl ReadCache {
+    /// Drops all lessons if the inputs that they share have changed.
+    pub(crate) fn invalidate_if_changed(&mut self, catalog: &Catalog, index: &CourseIndex) {
+        let listed_titles: Vec<_> = catalog.lessons.iter().map(|lesson| lesson.title.clone()).collect();
+        if self.listed_titles != listed_titles || self.index != *index {
+            self.listed_titles = listed_titles;
+            self.index = index.clone();
+            self.lessons.clear();
+        }
+    }
+
+    /// Returns a file's lesson, unless its text has changed.
+    pub(crate) fn get(&self, content: Snippet<'_>) -> Option<(Lesson, PageLinks)> {
+        let cached = self.lessons.get(content.location.file).filter(|cached| cached.text == content.text)?;
+        Some((cached.lesson.clone(), cached.links.clone()))
+    }
+
+    pub(crate) fn insert(&mut self, content: Snippet<'_>, lesson: Lesson, links: PageLinks) {
+        let cached = CachedLesson { text: content.text.to_owned(), lesson, links };
+        self.lessons.insert(content.location.file.to_owned(), cached);
+    }
+}

@@ -1,0 +1,7 @@
+//! Stage 4: rules about resolved pages and the course they form. A check reports problems, and changes nothing.
+
+pub(crate) mod lesson;
+pub(crate) mod links;
+pub(crate) mod markup;
+pub(crate) mod teaching;
+pub(crate) mod unlisted_files;

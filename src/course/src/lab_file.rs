@@ -1,0 +1,45 @@
+//! Reads a lab from a TOML file. It has the keys of a `lab` block, but only `protocol` and `nodes` are required.
+
+use std::path::Path;
+
+use labs::{Claim, Lab, LessonText};
+
+use crate::load::text_file;
+use crate::parse::lab::LabOrigin;
+use crate::problem::{Diagnostics, Problem};
+use crate::snippet::Snippet;
+use crate::{parse, resolve};
+
+/// Reads a lab and its claims.
+///
+/// # Errors
+/// Returns every error in the file, sorted by line.
+pub fn read(path: &Path) -> Result<(Lab, Vec<Claim>), Vec<Problem>> {
+    let text = text_file::read(path).map_err(|problem| vec![problem])?;
+    parse(&path.display().to_string(), &text)
+}
+
+/// Like [`read`], for text that is already loaded. `file` is the name to use in messages.
+///
+/// # Errors
+/// See [`read`].
+pub fn parse(file: &str, text: &str) -> Result<(Lab, Vec<Claim>), Vec<Problem>> {
+    Diagnostics::collect(|diagnostics| {
+        let parsed = parse::lab::parse(Snippet::new(text, diagnostics.at(file, 1)), LabOrigin::File)?;
+        let block = resolve::lab::resolve(&parsed)?;
+        Some((block.lab, block.claims))
+    })
+}
+
+/// Like [`parse()`], but returns the lab's `[stake]`, which decides how it is drawn, and its `[promise]`.
+///
+/// # Errors
+/// See [`read`].
+pub fn parse_with_lesson_text(file: &str, text: &str) -> Result<(Lab, LessonText), Vec<Problem>> {
+    Diagnostics::collect(|diagnostics| {
+        let parsed = parse::lab::parse(Snippet::new(text, diagnostics.at(file, 1)), LabOrigin::File)?;
+        let block = resolve::lab::resolve(&parsed)?;
+        let stake = resolve::lab::stake::resolve(&parsed, &block.lab.scenario);
+        Some((block.lab, LessonText { stake, ..block.lesson_text }))
+    })
+}

@@ -1,0 +1,119 @@
+//! A course's folder, together with the stock files that it can fall back on.
+
+use std::fs;
+use std::path::Path;
+
+use super::stock::{Stock, list_dir};
+use super::text_file;
+use crate::problem::Diagnostics;
+use crate::snippet::Snippet;
+
+/// About twenty times the size of the longest stock lesson.
+const FILE_BYTES_MAX: u64 = 1 << 20;
+
+pub(crate) struct Folder<'a> {
+    pub(crate) dir: &'a Path,
+    pub(crate) stock: &'a Stock,
+    pub(crate) diagnostics: &'a Diagnostics,
+}
+
+/// A relative path with forward slashes.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) enum FilePath {
+    /// In the course's folder.
+    Local(String),
+    Stock(String),
+}
+
+impl FilePath {
+    pub(crate) fn is_stock(&self) -> bool {
+        matches!(self, Self::Stock(_))
+    }
+}
+
+pub(crate) struct LoadedFile<'a> {
+    /// The name to use in messages.
+    name: String,
+    text: String,
+    diagnostics: &'a Diagnostics,
+}
+
+impl LoadedFile<'_> {
+    pub(crate) fn content(&self) -> Snippet<'_> {
+        Snippet::new(&self.text, self.diagnostics.at(&self.name, 1))
+    }
+}
+
+/// A file `frames/EDITION/LESSON.md`, with labs as the frames of that edition play them.
+pub(crate) struct FrozenFile {
+    pub(crate) edition: u32,
+    pub(crate) lesson: String,
+    pub(crate) path: FilePath,
+}
+
+impl<'a> Folder<'a> {
+    pub(crate) fn find_local(&self, path: &str) -> Option<FilePath> {
+        self.dir.join(path).exists().then(|| FilePath::Local(path.to_owned()))
+    }
+
+    pub(crate) fn find_stock(&self, path: &str) -> Option<FilePath> {
+        self.stock.file(path).map(|_| FilePath::Stock(path.to_owned()))
+    }
+
+    /// Loads a file, or reports why it can't be read.
+    pub(crate) fn load(&self, path: &FilePath) -> Option<LoadedFile<'a>> {
+        let (name, text) = match path {
+            FilePath::Local(path) => (self.display_name(path), self.read_local(path)?),
+            FilePath::Stock(path) => (format!("(stock) {path}"), self.stock.file(path)?.to_owned()),
+        };
+        Some(LoadedFile { name, text, diagnostics: self.diagnostics })
+    }
+
+    /// Returns a local file's name for messages.
+    pub(crate) fn display_name(&self, path: &str) -> String {
+        self.dir.join(path).display().to_string()
+    }
+
+    /// Returns the sorted stems of a subfolder's Markdown files. Skips hidden ones, which editors leave behind.
+    pub(crate) fn markdown_stems(&self, subfolder: &str) -> Vec<String> {
+        let mut stems: Vec<String> = list_dir(&self.dir.join(subfolder))
+            .iter()
+            .filter_map(|path| path.file_name()?.to_str()?.strip_suffix(".md"))
+            .filter(|stem| !stem.starts_with('.'))
+            .map(str::to_owned)
+            .collect();
+        stems.sort();
+        stems
+    }
+
+    /// Lists the files with frozen labs, oldest edition first.
+    pub(crate) fn frozen_files(&self) -> Vec<FrozenFile> {
+        let subfolders = list_dir(&self.dir.join("frames"));
+        let mut editions: Vec<u32> =
+            subfolders.iter().filter_map(|path| path.file_name()?.to_str()?.parse().ok()).collect();
+        editions.sort_unstable();
+
+        let mut files = Vec::new();
+        for edition in editions {
+            for lesson in self.markdown_stems(&format!("frames/{edition}")) {
+                let path = FilePath::Local(format!("frames/{edition}/{lesson}.md"));
+                files.push(FrozenFile { edition, lesson, path });
+            }
+        }
+        files
+    }
+
+    fn read_local(&self, path: &str) -> Option<String> {
+        let name = self.display_name(path);
+        let location = self.diagnostics.at_file(&name);
+        let path = self.dir.join(path);
+        match fs::metadata(&path) {
+            Ok(metadata) if !metadata.is_file() => location.fail("this is not a file", ""),
+            Ok(metadata) if metadata.len() > FILE_BYTES_MAX => {
+                let kib = metadata.len().div_ceil(1024);
+                location.fail(format!("the file has {kib} KiB"), "split it: the limit is 1 MiB")
+            }
+            _ => text_file::read(&path).map_err(|problem| location.with_line(problem.line).report(problem.kind)).ok(),
+        }
+    }
+}

@@ -1,0 +1,65 @@
+//! Reads text files as editors save them: UTF-8 or UTF-16, with or without a byte order mark, with any line endings.
+
+use std::fs;
+use std::path::Path;
+
+use crate::problem::{Problem, ProblemKind};
+
+const BYTE_ORDER_MARK: char = '\u{feff}';
+
+/// Reads a file and [decodes](decode) it.
+///
+/// # Errors
+/// Fails if the file can't be read or isn't text.
+pub fn read(path: &Path) -> Result<String, Problem> {
+    let file = path.display().to_string();
+    match fs::read(path) {
+        Ok(bytes) => decode(&file, bytes),
+        Err(error) => Err(Problem { file, line: 0, kind: ProblemKind::Unreadable { reason: error.to_string() } }),
+    }
+}
+
+/// Decodes a file's bytes to text with `\n` line endings and no byte order mark.
+///
+/// # Errors
+/// Fails if the bytes aren't text. The problem names `file`, and for UTF-8 the first invalid line.
+pub fn decode(file: &str, bytes: Vec<u8>) -> Result<String, Problem> {
+    let invalid_at = |line| Problem { file: file.to_owned(), line, kind: ProblemKind::InvalidEncoding };
+    let text = match bytes[..] {
+        [0xFF, 0xFE, ..] => decode_utf16(&bytes, u16::from_le_bytes).ok_or_else(|| invalid_at(0))?,
+        [0xFE, 0xFF, ..] => decode_utf16(&bytes, u16::from_be_bytes).ok_or_else(|| invalid_at(0))?,
+        _ => String::from_utf8(bytes).map_err(|error| {
+            let valid = &error.as_bytes()[..error.utf8_error().valid_up_to()];
+            invalid_at(1 + valid.iter().filter(|&&byte| byte == b'\n').count())
+        })?,
+    };
+    Ok(text.strip_prefix(BYTE_ORDER_MARK).unwrap_or(&text).replace("\r\n", "\n").replace('\r', "\n"))
+}
+
+fn decode_utf16(bytes: &[u8], to_unit: fn([u8; 2]) -> u16) -> Option<String> {
+    let units: Vec<u16> = bytes.chunks_exact(2).map(|pair| to_unit([pair[0], pair[1]])).collect();
+    String::from_utf16(&units).ok()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn all_encodings_and_line_endings_decode_to_the_same_text() {
+        let text = "+++\ntitle = \"Größe\"\n+++\n";
+        let with_crlf = text.replace('\n', "\r\n");
+        let with_bom = format!("\u{feff}{with_crlf}");
+        let utf16_le = with_bom.encode_utf16().flat_map(u16::to_le_bytes).collect();
+        let utf16_be = with_bom.encode_utf16().flat_map(u16::to_be_bytes).collect();
+        for bytes in [text.into(), with_crlf.into(), with_bom.into(), utf16_le, utf16_be] {
+            assert_eq!(decode("a.md", bytes).as_deref(), Ok(text));
+        }
+    }
+
+    #[test]
+    fn invalid_utf8_is_reported_on_its_line() {
+        let problem = decode("a.md", b"one\ntwo\nGr\xF6\xDFe\n".to_vec()).unwrap_err();
+        assert_eq!((problem.line, problem.kind), (3, ProblemKind::InvalidEncoding));
+    }
+}

@@ -1,0 +1,16 @@
+//! Stage 2: turns the text of one file into a syntax tree and specs. It knows no other file, and runs no lab.
+
+pub(crate) mod arithmetic;
+pub(crate) mod attack;
+pub(crate) mod control;
+pub(crate) mod document;
+pub(crate) mod fenced;
+pub(crate) mod id;
+pub(crate) mod lab;
+pub(crate) mod manifest;
+pub(crate) mod markdown;
+pub(crate) mod numbers;
+pub(crate) mod repair;
+mod settings;
+pub(crate) mod spec;
+pub(crate) mod toml_text;

@@ -1,0 +1,262 @@
+//! Finds unsourced numbers: those that appear in none of a page's labs, in a paragraph that cites no source.
+//!
+//! This is a heuristic. Any number that happens to occur in a lab passes, and no source is consulted. It catches numbers
+//! that an author once worked out by hand, or quoted from memory.
+
+use pulldown_cmark::{CodeBlockKind, Event, HeadingLevel, Tag, TagEnd};
+
+use super::control::is_control;
+use super::document::{Body, Node};
+use super::markdown::{Token, take_content};
+use crate::snippet::Snippet;
+use crate::types::{Incident, UnsourcedNumber};
+
+/// Smaller numbers are usually counts that a reader can verify at a glance.
+const SMALLEST_CHECKED: f64 = 10.0;
+/// Keys of fenced blocks whose values are prose, and so can't vouch for a number.
+const PROSE_KEYS: [&str; 12] = [
+    "caption",
+    "because",
+    "title",
+    "point",
+    "leaves_out",
+    "goal",
+    "text",
+    "hints",
+    "question",
+    "choices",
+    "answer",
+    "why",
+];
+/// A number after one of these words is a cross-reference.
+const REFERENCE_WORDS: [&str; 7] = ["lesson", "lessons", "section", "sections", "figure", "chapter", "part"];
+
+/// Scans a lesson. Numbers in the front matter's tables (its sources and its incident) count as sourced.
+pub(crate) fn find_unsourced(front_matter: &str, body: &Body<'_>) -> Vec<UnsourcedNumber> {
+    let known = known_values(front_matter, body);
+    let mut unsourced = Vec::new();
+    for prose in prose_to_check(body) {
+        for number in quantities_in(prose.text) {
+            if number.value >= SMALLEST_CHECKED && !known.iter().any(|&value| number.is_rounded_from(value)) {
+                unsourced.push(UnsourcedNumber { number: number.text.to_owned(), line: prose.location.line });
+            }
+        }
+    }
+    unsourced
+}
+
+/// Collects the values in the front matter's tables, in fenced blocks, and in the addresses of controls.
+fn known_values(front_matter: &str, body: &Body<'_>) -> Vec<f64> {
+    let tables = front_matter.split_once("\n[").map_or("", |(_, tables)| tables);
+    let mut known = values_in(tables);
+    for node in &body.nodes {
+        match node {
+            Node::Prose(tokens) => known.extend(values_in_controls(tokens)),
+            Node::Fenced(block) => {
+                let table = block.toml.text.parse().unwrap_or_default();
+                known.extend(values_in_toml(&toml::Value::Table(table)));
+            }
+        }
+    }
+    known.extend(body.footnotes.values().flat_map(|footnote| values_in_controls(&footnote.tokens)));
+    known
+}
+
+fn values_in(text: &str) -> Vec<f64> {
+    numbers_in(text).iter().map(|number| number.value).collect()
+}
+
+fn values_in_controls(tokens: &[Token<'_>]) -> impl Iterator<Item = f64> {
+    tokens.iter().flat_map(|token| match &token.event {
+        Event::Start(Tag::Link { dest_url, .. }) if is_control(dest_url) => values_in(dest_url),
+        _ => Vec::new(),
+    })
+}
+
+fn values_in_toml(value: &toml::Value) -> Vec<f64> {
+    match value {
+        toml::Value::Table(table) => table
+            .iter()
+            .filter(|(key, _)| !PROSE_KEYS.contains(&key.as_str()))
+            .flat_map(|(_, value)| values_in_toml(value))
+            .collect(),
+        toml::Value::Array(items) => items.iter().flat_map(values_in_toml).collect(),
+        toml::Value::String(text) => numbers_in(text).iter().flat_map(Number::equivalent_values).collect(),
+        other => values_in(&other.to_string()),
+    }
+}
+
+/// Collects the prose that cites no source. The section about the incident has its source in the front matter.
+fn prose_to_check<'a>(body: &'a Body<'_>) -> Vec<Snippet<'a>> {
+    let mut prose = Vec::new();
+    let mut is_in_incident = false;
+    for node in &body.nodes {
+        if let Node::Prose(tokens) = node
+            && let Event::Start(Tag::Heading { level: HeadingLevel::H2, id, .. }) = &tokens[0].event
+        {
+            is_in_incident = id.as_deref() == Some(Incident::ANCHOR);
+        }
+        match node {
+            _ if is_in_incident => {}
+            Node::Prose(tokens) if tokens.iter().any(is_citation) => {}
+            Node::Prose(tokens) => prose.extend(text_outside_code(tokens)),
+            Node::Fenced(block) => prose.extend(block.toml.lines().filter_map(prose_in_toml_line)),
+        }
+    }
+    prose
+}
+
+fn is_citation(token: &Token<'_>) -> bool {
+    match &token.event {
+        Event::Start(Tag::Link { dest_url, .. }) => dest_url.starts_with("http"),
+        Event::FootnoteReference(_) => true,
+        _ => false,
+    }
+}
+
+fn text_outside_code<'a>(mut tokens: &'a [Token<'_>]) -> Vec<Snippet<'a>> {
+    let mut texts = Vec::new();
+    while let Some(token) = tokens.split_off_first() {
+        match &token.event {
+            Event::Start(Tag::CodeBlock(CodeBlockKind::Fenced(_))) => {
+                take_content(&mut tokens, TagEnd::CodeBlock);
+            }
+            Event::Text(text) => texts.push(Snippet::new(text, token.location)),
+            _ => {}
+        }
+    }
+    texts
+}
+
+/// Returns the caption, explanation or `says` sentence on a line of TOML.
+fn prose_in_toml_line(line: Snippet<'_>) -> Option<Snippet<'_>> {
+    // A `because` with a list holds search terms for a claim, not prose.
+    if let Some(("caption" | "because", value)) = line.text.split_once(" = ")
+        && !value.starts_with('[')
+    {
+        return Some(line);
+    }
+    let (_, rest) = line.text.split_once(", text = ")?;
+    rest.split(", why = ").next().map(|sentence| line.with_text(sentence))
+}
+
+/// Returns the numbers in prose, except for cross-references and those inside `{{computed values}}`.
+fn quantities_in(text: &str) -> Vec<Number<'_>> {
+    let mut quantities = Vec::new();
+    let mut is_in_reference = false;
+    let mut is_in_braces = false;
+    for word in text.split_inclusive(char::is_whitespace) {
+        if is_in_braces || word.contains("{{") {
+            is_in_braces = !word.contains("}}");
+            continue;
+        }
+        let numbers = numbers_in(word);
+        if numbers.is_empty() {
+            let word = word.trim().to_lowercase();
+            let continues_reference = is_in_reference && matches!(word.as_str(), "to" | "and" | "or");
+            is_in_reference = continues_reference || REFERENCE_WORDS.contains(&word.as_str());
+        } else if !is_in_reference {
+            quantities.extend(numbers);
+        }
+    }
+    quantities
+}
+
+struct Number<'a> {
+    text: &'a str,
+    value: f64,
+    /// The letters directly after the digits; may be empty.
+    unit: &'a str,
+}
+
+impl Number<'_> {
+    fn is_rounded_from(&self, exact: f64) -> bool {
+        let decimal_count = self.text.split_once('.').map_or(0, |(_, decimals)| decimals.len());
+        let tolerance = 0.5 * 10_f64.powi(-i32::try_from(decimal_count).unwrap_or(0));
+        (self.value - exact).abs() <= tolerance
+    }
+
+    /// Returns the value, and for a duration also its milliseconds and seconds.
+    fn equivalent_values(&self) -> Vec<f64> {
+        let millis = match self.unit {
+            "us" => self.value * 0.001,
+            "ms" => self.value,
+            "s" => self.value * 1_000.0,
+            "min" => self.value * 60_000.0,
+            _ => return vec![self.value],
+        };
+        vec![self.value, millis, millis / 1_000.0]
+    }
+}
+
+/// Finds all numbers. Digits that follow a letter, as in `p99`, are part of a name.
+fn numbers_in(mut text: &str) -> Vec<Number<'_>> {
+    let mut numbers = Vec::new();
+    while let Some(start) = text.find(|c: char| c.is_ascii_digit()) {
+        let is_in_name = text[..start].ends_with(char::is_alphanumeric);
+        let digits = take_while(&text[start..], |c| matches!(c, '0'..='9' | '.' | ',')).trim_end_matches(['.', ',']);
+        text = &text[start + digits.len()..];
+        if !is_in_name && let Ok(value) = digits.replace(',', "").parse() {
+            numbers.push(Number { text: digits, value, unit: take_while(text, |c| c.is_ascii_alphabetic()) });
+        }
+    }
+    numbers
+}
+
+fn take_while(text: &str, predicate: fn(char) -> bool) -> &str {
+    text.split(|c| !predicate(c)).next().unwrap_or_default()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::parse::document::parse_body;
+    use crate::problem::Diagnostics;
+
+    const FRONT_MATTER: &str = "minutes = 77\n\n[[sources]]\nwhere = \"1978\"\n";
+    const LAB: &str = "\n```lab\ntitle = \"88\"\nuntil = \"1500ms\"\nrate = 2000\n[[claim]]\nat = \"99.7s\"\n```\n";
+
+    #[track_caller]
+    fn check(prose: &str, expected: &[(usize, &str)]) {
+        let text = format!("{prose}\n{LAB}");
+        let diagnostics = Diagnostics::default();
+        let unsourced = find_unsourced(FRONT_MATTER, &parse_body(Snippet::new(&text, diagnostics.at("a.md", 10))));
+        let found: Vec<_> = unsourced.iter().map(|unsourced| (unsourced.line, unsourced.number.as_str())).collect();
+        assert_eq!(found, expected, "{prose}");
+    }
+
+    #[test]
+    fn a_number_that_no_lab_has_is_found_at_its_line() {
+        check("It takes 43 ms,\nand 1,234.5 in all.", &[(10, "43"), (11, "1,234.5")]);
+        check("| a |\n|---|\n| 43 |", &[(12, "43")]);
+        check("What its title says, 88, and its minutes, 77.", &[(10, "88"), (10, "77")]);
+        check("```lab\nsays = [\n  { at = \"42s\", text = \"After 43 s.\" },\n]\n```", &[(12, "43")]);
+        check(
+            "```lab\nsays = [\n  { at = \"1s\", text = \"43.\", why = \"43\", because = [\"44\"] },\n]\n```",
+            &[(12, "43")],
+        );
+        check("```lab\n[challenge]\nbecause = [\"stamps it 43\"]\n```", &[]);
+        check("```lab\ncaption = \"At 43 s.\"\n```", &[(11, "43")]);
+    }
+
+    #[test]
+    fn a_number_from_a_lab_may_be_rounded_or_converted() {
+        check("At 1.5 s, or 1500 ms, 2,000 come, and then 100.", &[]);
+        check("At 1.6 s.", &[]);
+        check("At 2,001 s.", &[(10, "2,001")]);
+    }
+
+    #[test]
+    fn a_citation_covers_only_its_paragraph() {
+        check("It took 43 s.[^a]\n\nThen 44.\n\n[^a]: Or 45.", &[(12, "44")]);
+        check("[They](https://example.org) say 43.", &[]);
+        check("In 1978.", &[]);
+        check("## Outage {#incident}\n\nFor 43 s.\n\n## Next\n\nFor 43 s.", &[(16, "43")]);
+    }
+
+    #[test]
+    fn references_code_computed_values_and_small_counts_are_ignored() {
+        check("Lessons 19 to 23 and Section 42 mention `43`, p99, {{lab 44s leaders}} and 9.", &[]);
+        check("Lesson 19 has 43.", &[(10, "43")]);
+    }
+}

@@ -1,0 +1,20 @@
+//! Parses `repairs/ID.toml`.
+
+use registry::scripts::check_syntax;
+
+use super::spec::repair::RepairSpec;
+use super::toml_text::{self, Parsed};
+use crate::snippet::Snippet;
+
+const REQUIRED_KEYS: [&str; 6] = ["title", "task", "service", "nodes", "script", "solution"];
+
+pub(crate) fn parse(toml: Snippet<'_>) -> Option<Parsed<'_, RepairSpec>> {
+    let parsed = toml_text::parse_requiring::<RepairSpec>(toml, &REQUIRED_KEYS)?;
+    for script in [&parsed.spec.script, &parsed.spec.solution] {
+        if let Err(error) = check_syntax(script.get_ref()) {
+            let opening_quotes = toml.at(script);
+            opening_quotes.with_line(opening_quotes.line + error.line as usize).error(error.message, "");
+        }
+    }
+    Some(parsed)
+}

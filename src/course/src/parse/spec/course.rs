@@ -1,0 +1,78 @@
+//! The manifest, `course.toml`.
+
+use std::collections::BTreeMap;
+
+use serde::Deserialize;
+use toml::Spanned;
+
+/// `course.toml`.
+#[derive(Debug, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub(crate) struct CourseSpec {
+    pub(crate) title: String,
+    #[serde(default = "default_promise")]
+    pub(crate) promise: String,
+    #[serde(default)]
+    pub(crate) lessons: Vec<Spanned<String>>,
+    #[serde(default)]
+    pub(crate) part: Vec<PartSpec>,
+    #[serde(default)]
+    pub(crate) track: Vec<TrackSpec>,
+    #[serde(default)]
+    pub(crate) moved: Vec<RedirectSpec>,
+    pub(crate) repairs: Option<Vec<Spanned<String>>>,
+}
+
+fn default_promise() -> String {
+    "A course on distributed systems, with labs that run in your browser.".to_owned()
+}
+
+/// `[[part]]` in `course.toml`.
+#[derive(Debug, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub(crate) struct PartSpec {
+    pub(crate) id: Spanned<String>,
+    pub(crate) title: String,
+    #[serde(default)]
+    pub(crate) blurb: String,
+    #[serde(default)]
+    pub(crate) lesson: Vec<EntrySpec>,
+    #[serde(default)]
+    pub(crate) lessons: Vec<Spanned<String>>,
+}
+
+/// `[[part.lesson]]` in `course.toml`.
+#[derive(Debug, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub(crate) struct EntrySpec {
+    pub(crate) id: Spanned<String>,
+    pub(crate) number: Spanned<u32>,
+    pub(crate) title: String,
+    pub(crate) blurb: String,
+}
+
+/// A `[[track]]` of `course.toml` or `workshops.md`.
+#[derive(Debug, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub(crate) struct TrackSpec {
+    pub(crate) title: String,
+    #[serde(default)]
+    pub(crate) blurb: String,
+    pub(crate) lessons: Vec<Spanned<String>>,
+    #[serde(default)]
+    pub(crate) known: Vec<Spanned<String>>,
+    #[serde(default)]
+    pub(crate) without: Vec<Spanned<String>>,
+    #[serde(default)]
+    pub(crate) arrival: u16,
+    #[serde(default)]
+    pub(crate) breaks: BTreeMap<String, Spanned<u16>>,
+}
+
+/// `[[moved]]` in `course.toml`.
+#[derive(Debug, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub(crate) struct RedirectSpec {
+    pub(crate) from: Spanned<String>,
+    pub(crate) to: Spanned<String>,
+}

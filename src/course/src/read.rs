@@ -1,0 +1,202 @@
+//! The driver: takes each file of a course through load → parse → resolve, and then checks the result.
+//!
+//! A step that returns `None` has reported why, or has found that an optional file is absent.
+
+use std::path::Path;
+
+use crate::cache::ReadCache;
+use crate::load::{FilePath, Folder, Stock};
+use crate::parse::manifest::Manifest;
+use crate::problem::{Diagnostics, Problem};
+use crate::resolve::catalog::{Catalog, ListedLesson};
+use crate::resolve::index::CourseIndex;
+use crate::resolve::links::PageLinks;
+use crate::types::routes::{Route, Symptom};
+use crate::types::{Course, FrozenLabs, Home, Lesson, Part, Repair, Term, Workshops};
+use crate::{checks, parse, resolve};
+
+impl Course {
+    /// Reads the course in a folder: `course.toml`, `home.md`, `<part>/<lesson>.md` and the optional files beside them.
+    ///
+    /// # Errors
+    /// Returns every error in those files, sorted by file and line.
+    pub fn read(dir: &Path) -> Result<Self, Vec<Problem>> {
+        Self::read_cached(dir, &Stock::default(), &mut ReadCache::default())
+    }
+
+    /// Like [`Self::read`], for a course that may include lessons from `stock`. Reuses the lessons that haven't changed
+    /// since the last read with this cache.
+    ///
+    /// # Errors
+    /// See [`Self::read`].
+    pub fn read_cached(dir: &Path, stock: &Stock, cache: &mut ReadCache) -> Result<Self, Vec<Problem>> {
+        Diagnostics::collect(|diagnostics| read_course(&Folder { dir, stock, diagnostics }, cache))
+    }
+}
+
+fn read_course(folder: &Folder<'_>, cache: &mut ReadCache) -> Option<Course> {
+    // The manifest and the glossary come first, because they define the names that pages refer to.
+    let manifest_file = folder.load(&FilePath::Local(parse::manifest::FILE.to_owned()))?;
+    let manifest = parse::manifest::parse(manifest_file.content())?;
+    let catalog = resolve::catalog::resolve(&manifest, folder)?;
+    let mut reader =
+        Reader { folder, manifest: &manifest, catalog: &catalog, index: catalog.index(), cache, links: Vec::new() };
+    let local_terms = reader.read_glossary(folder.find_local("glossary.toml")).unwrap_or_default();
+    let stock_terms = reader.read_glossary(reader.find_inherited("glossary.toml")).unwrap_or_default();
+    reader.index.terms = resolve::glossary::merge(&local_terms, stock_terms);
+    reader.cache.invalidate_if_changed(&catalog, &reader.index);
+
+    // Pages are independent of each other.
+    let home = reader.read_home();
+    let parts = catalog.to_parts(|listed| reader.read_lesson(listed));
+    let frozen_labs = reader.read_frozen_labs();
+
+    // These refer to the lessons and their sections.
+    let lessons: Vec<&Lesson> = parts.iter().flat_map(Part::lessons).collect();
+    let workshops = reader.read_workshops(&lessons);
+    let routes = reader.read_routes(&lessons).unwrap_or_default();
+    let symptoms = reader.read_symptoms(&lessons);
+    let repairs = reader.read_repairs(&lessons);
+    let redirects = resolve::redirects::resolve(&manifest, &reader.index);
+
+    checks::links::check(&reader.links, folder.diagnostics);
+    checks::unlisted_files::check(&catalog, folder);
+
+    let mut course = Course {
+        title: manifest.spec.title.clone(),
+        promise: manifest.spec.promise.clone(),
+        parts,
+        home: home?,
+        workshops,
+        glossary: Vec::new(),
+        routes,
+        symptoms,
+        moved: redirects,
+        frozen: frozen_labs,
+        repairs,
+        warnings: Vec::new(),
+    };
+    course.glossary = resolve::glossary::terms_to_publish(&course, &catalog, &reader.index, &local_terms);
+    resolve::links::record_linked_moments(&reader.links, &mut course);
+    checks::markup::check(&course, folder.diagnostics);
+    course.warnings = folder.diagnostics.take_warnings();
+    Some(course)
+}
+
+struct Reader<'a> {
+    folder: &'a Folder<'a>,
+    manifest: &'a Manifest<'a>,
+    catalog: &'a Catalog,
+    index: CourseIndex,
+    cache: &'a mut ReadCache,
+    /// The anchors and links of the pages read so far.
+    links: Vec<PageLinks>,
+}
+
+impl Reader<'_> {
+    fn read_lesson(&mut self, listed: &ListedLesson) -> Option<Lesson> {
+        let file = self.folder.load(listed.file.as_ref()?)?;
+        let content = file.content();
+        if let Some((lesson, links)) = self.cache.get(content) {
+            self.links.push(links);
+            return Some(lesson);
+        }
+
+        let checkpoint = content.location.checkpoint();
+        let document = parse::document::parse(content)?;
+        let resolved = resolve::lesson::resolve(&document, listed, &self.index, &mut self.cache.values);
+        checks::lesson::check(&resolved.page, document.body.source, listed.number, &self.index);
+
+        self.links.push(resolved.links.clone());
+        let lesson =
+            Lesson { id: listed.id.clone(), part: listed.part.clone(), meta: resolved.meta?, page: resolved.page };
+        if checkpoint.is_clean() {
+            self.cache.insert(content, lesson.clone(), resolved.links);
+        }
+        Some(lesson)
+    }
+
+    fn read_home(&mut self) -> Option<Home> {
+        const FILE: &str = "home.md";
+        let path = self.folder.find_local(FILE).or_else(|| self.find_inherited(FILE));
+        // The page is required, so let loading report it if it is missing.
+        let path = path.unwrap_or_else(|| FilePath::Local(FILE.to_owned()));
+        let file = self.folder.load(&path)?;
+        let document = parse::document::parse(file.content())?;
+        let (home, links) = resolve::home::resolve(&document, &self.index, &mut self.cache.values);
+        self.links.push(links);
+        if path.is_stock() { Some(resolve::home::adapt_stock(home?, &self.manifest.spec)) } else { home }
+    }
+
+    fn read_workshops(&mut self, lessons: &[&Lesson]) -> Option<Workshops> {
+        const FILE: &str = "workshops.md";
+        let tracks = resolve::tracks::resolve(&self.manifest.spec.track, self.manifest.toml, lessons, &self.index);
+        // Tracks in the manifest need a page to appear on, even in a course that inherits nothing else.
+        let fallback = if tracks.is_empty() { self.find_inherited(FILE) } else { self.folder.find_stock(FILE) };
+        let path = self.folder.find_local(FILE).or(fallback)?;
+        let file = self.folder.load(&path)?;
+        let mut document = parse::document::parse(file.content())?;
+        if path.is_stock() {
+            resolve::workshops::remove_tracks(&mut document);
+        }
+        let (workshops, links) =
+            resolve::workshops::resolve(&document, tracks, lessons, &self.index, &mut self.cache.values);
+        self.links.push(links);
+        workshops
+    }
+
+    fn read_frozen_labs(&mut self) -> Vec<FrozenLabs> {
+        let mut frozen_labs = Vec::new();
+        for frozen in self.folder.frozen_files() {
+            if !self.index.is_omitted(&frozen.lesson)
+                && let Some(file) = self.folder.load(&frozen.path)
+            {
+                let body = parse::document::parse_body(file.content());
+                let labs = resolve::lesson::resolve_frozen(&body, &frozen.lesson, &self.index, &mut self.cache.values);
+                frozen_labs.push(FrozenLabs { edition: frozen.edition, lesson: frozen.lesson, labs });
+            }
+        }
+        frozen_labs
+    }
+
+    fn read_glossary(&self, path: Option<FilePath>) -> Option<Vec<Term>> {
+        let file = self.folder.load(&path?)?;
+        let parsed = parse::toml_text::parse(file.content())?;
+        Some(resolve::glossary::resolve(&parsed, &self.index))
+    }
+
+    fn read_routes(&self, lessons: &[&Lesson]) -> Option<Vec<Route>> {
+        let file = self.folder.load(&self.folder.find_local("routes.toml")?)?;
+        let parsed = parse::toml_text::parse(file.content())?;
+        Some(resolve::routes::resolve_routes(&parsed, lessons, &self.index))
+    }
+
+    /// Returns the course's symptoms, followed by the stock symptoms that lead to its stock lessons.
+    fn read_symptoms(&self, lessons: &[&Lesson]) -> Vec<Symptom> {
+        const FILE: &str = "symptoms.toml";
+        let mut symptoms = Vec::new();
+        for path in [self.folder.find_local(FILE), self.find_inherited(FILE)].into_iter().flatten() {
+            let Some(file) = self.folder.load(&path) else { continue };
+            let Some(mut parsed) = parse::toml_text::parse(file.content()) else { continue };
+            if path.is_stock() {
+                resolve::routes::retain_stock_targets(&mut parsed.spec, lessons);
+            }
+            symptoms.extend(resolve::routes::resolve_symptoms(&parsed, lessons, &self.index));
+        }
+        symptoms
+    }
+
+    fn read_repairs(&self, lessons: &[&Lesson]) -> Vec<Repair> {
+        let read_repair = |(id, path): (String, FilePath)| {
+            let file = self.folder.load(&path)?;
+            let parsed = parse::repair::parse(file.content())?;
+            resolve::repair::resolve(&id, &parsed)
+        };
+        resolve::repair::find_files(self.manifest, lessons, self.folder).into_iter().filter_map(read_repair).collect()
+    }
+
+    /// Finds a stock file, if the course inherits those.
+    fn find_inherited(&self, path: &str) -> Option<FilePath> {
+        if self.catalog.inherits_stock { self.folder.find_stock(path) } else { None }
+    }
+}

@@ -1,0 +1,34 @@
+//! Resolves an attack that a control or a question starts.
+
+use labs::attack::{DeclaredPromise, Preset, Target};
+
+use super::lab::settings;
+use crate::parse::attack::{AttackOption, parse_options};
+use crate::snippet::Snippet;
+use crate::types::{AttackClaim, LabBlock};
+
+pub(super) fn resolve(options: Snippet<'_>, block: &LabBlock) -> Option<AttackClaim> {
+    let lab = &block.lab;
+    let location = options.location;
+    if !block.lesson_text.attack.is_offered(&lab.start().brief_view()) {
+        let message = format!("lab `{}` makes no promise that an attack could break", lab.id);
+        return location.fail(message, "give it a [promise]");
+    }
+
+    let mut target = Target { run: lab.scenario.clone(), declared: DeclaredPromise::of(&block.lesson_text.attack) };
+    let mut preset = Preset { plan: target.default_plan(), settings: Vec::new() };
+    let mut expected = None;
+    for option in parse_options(options)? {
+        match option {
+            AttackOption::Runs(count) => preset.plan.runs = count,
+            AttackOption::Faults(groups) => preset.plan.faults = groups,
+            AttackOption::CheckClients => preset.plan.judges_clients = true,
+            AttackOption::Set { key, value } => {
+                settings::apply(&mut target.run, key, value, location)?;
+                preset.settings.push((key.to_owned(), value.to_owned()));
+            }
+            AttackOption::Expect(outcome) => expected = Some(outcome),
+        }
+    }
+    Some(AttackClaim { lab: lab.id.clone(), target, preset, expected, line: location.line })
+}

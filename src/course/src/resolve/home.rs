@@ -1,0 +1,37 @@
+//! Resolves the home page.
+
+use super::index::CourseIndex;
+use super::links::{Linker, PageId, PageLinks};
+use super::page;
+use super::plain_text::plain_text;
+use super::values::ValueCache;
+use crate::parse::document::Document;
+use crate::parse::spec::course::CourseSpec;
+use crate::parse::spec::front_matter::HomeSpec;
+use crate::parse::toml_text::Parsed;
+use crate::types::{Home, Origin, Page};
+
+/// Returns the links even if the front matter is invalid, so that they still get checked.
+pub(crate) fn resolve(
+    document: &Document<'_, HomeSpec>,
+    index: &CourseIndex,
+    cache: &mut ValueCache,
+) -> (Option<Home>, PageLinks) {
+    let mut linker = Linker::new(PageId::Home, document.body.source.location.file, index);
+    let page = page::resolve(&document.body, &mut linker, cache);
+    let home = document.front_matter.as_ref().map(|Parsed { toml, spec }| Home {
+        title: plain_text(toml.field_by_key("title", &spec.title)),
+        deck: plain_text(toml.field_by_key("deck", &spec.deck)),
+        page,
+    });
+    (home, linker.links)
+}
+
+/// Gives the stock home page the title and the promise of the course that inherits it.
+pub(crate) fn adapt_stock(home: Home, course: &CourseSpec) -> Home {
+    Home {
+        title: course.title.clone(),
+        deck: course.promise.clone(),
+        page: Page { origin: Origin::Stock, ..home.page },
+    }
+}

@@ -1,0 +1,74 @@
+//! Decides which picture a lab gets, and checks that the lab has the data for it.
+
+use labs::{Drawing, Holdings, Stake};
+use model::view::{REPLICAS_MAX, Summary};
+use registry::Scenario;
+
+use crate::problem::Location;
+
+/// Reports a picture that can't be drawn for this scenario.
+pub(super) fn check_supported(picture: Drawing, scenario: &Scenario, location: Location<'_>) {
+    let protocol = &scenario.protocol;
+    let is_supported = match picture {
+        Drawing::Load => protocol.tier_count() == 1,
+        Drawing::Traffic => protocol.tier_count() > 0,
+        Drawing::Logs => protocol.has_leaders(),
+        Drawing::Cards => has_figures(scenario),
+        Drawing::Members => protocol.accepts_admin() && scenario.nodes.len() <= REPLICAS_MAX,
+        _ => picture.scene().is_some_and(|kind| scenario.start().is_ok_and(|run| run.scene(kind).is_some())),
+    };
+    if !is_supported {
+        location.error(format!("this picture needs {}", describe_requirement(picture)), "leave `picture` out");
+    }
+}
+
+/// Chooses a scene if the author named none, or only asked for figures.
+pub(super) fn apply_defaults(stake: &mut Stake, scenario: &Scenario) {
+    // Logs are drawn by default wherever they are supported.
+    if stake.picture == Some(Drawing::Logs) {
+        stake.picture = None;
+    }
+    let wants_only_figures = stake.picture.is_none() && stake.holdings == Some(Holdings::Figures);
+    if wants_only_figures || stake.picture == Some(Drawing::Cards) {
+        stake.picture = scenario.start().ok().and_then(|run| Drawing::scene_of(&run));
+        stake.holdings.get_or_insert(Holdings::Figures);
+    }
+    // A system under load has figures only if it has keys or zones, and those have dedicated scenes.
+    if stake.picture.is_none() && scenario.protocol.tier_count() > 0 && !has_figures(scenario) {
+        stake.picture = Some(Drawing::Queue);
+    }
+    // Every scene already shows the figures below it.
+    if stake.has_scene() && stake.holdings == Some(Holdings::Figures) {
+        stake.holdings = None;
+    }
+}
+
+pub(super) fn has_figures(scenario: &Scenario) -> bool {
+    scenario.start().is_ok_and(|run| run.summary() != Summary::default())
+}
+
+fn describe_requirement(picture: Drawing) -> &'static str {
+    match picture {
+        Drawing::Load => "a system under load with one tier",
+        Drawing::Traffic => "a system under load",
+        Drawing::Logs => "a protocol with a leader",
+        Drawing::Cards => "a system that has figures",
+        Drawing::Sites => "a fleet, or a system under load with zones",
+        Drawing::Keys => "a system under load with keys and without zones",
+        Drawing::Merge => "the protocol `merge`",
+        Drawing::Gossip => "the protocol `gossip`",
+        Drawing::Topic => "the protocol `consumers`",
+        Drawing::Commit => "the protocol `commit`",
+        Drawing::Trace => "the protocol `app`, `clocks` or `load`, with few enough machines and clients for a row each",
+        Drawing::Queue => {
+            "the protocol `load`, or `app` with one service, up to three dependencies and up to seven clients"
+        }
+        Drawing::Throughput | Drawing::Latency => {
+            "a system under load in which one client calls one tier of identical machines"
+        }
+        Drawing::Members => "a protocol with membership changes, and up to seven servers",
+        Drawing::Map => "services in a chain, a fan or a fleet, or up to 12 shops that follow a price",
+        Drawing::Lanes => "one or two instances and up to three rows, or two cashiers",
+        Drawing::Pipeline => "a service with lanes, a client that keeps it busy, and the number `team_every`",
+    }
+}

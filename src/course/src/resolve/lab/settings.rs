@@ -1,0 +1,56 @@
+//! Checks changes to a lab's settings, whether a control makes them or a client writes them during the run.
+
+use core::cell::LazyCell;
+
+use model::scenario::Scheduled;
+use model::settings::Dial;
+use model::{Op, dials};
+use registry::Scenario;
+use sim::{Action, Span};
+
+use crate::problem::{Location, Namespace, Suggestion, suggest};
+use crate::snippet::Snippet;
+
+/// Changes a setting, or reports why it can't be changed.
+pub(crate) fn apply(scenario: &mut Scenario, key: &str, value: &str, location: Location<'_>) -> Option<()> {
+    dials::set(scenario, key, value).map_err(|error| location.error(error.0, "")).ok()
+}
+
+/// Checks writes to live settings. A misspelt one would otherwise be an ordinary write that changes nothing.
+pub(super) fn check_live_writes<'a>(scenario: &Scenario, steps: impl Iterator<Item = (&'a Scheduled, Location<'a>)>) {
+    let live_settings = scenario.protocol.live_settings();
+    let all_settings = LazyCell::new(|| dials::list(scenario));
+    for (step, location) in steps {
+        let Action::Request { op: Op::Put { key, value }, .. } = &step.action else { continue };
+        let Some(live_setting) = live_settings.iter().find(|setting| setting.key == key) else {
+            // Clients may write any other key, so only near misses are reported.
+            let suggestion = Suggestion::new(key, live_settings.iter().map(|setting| setting.key));
+            if matches!(suggestion, Suggestion::DidYouMean(_)) {
+                Snippet::new(key, location).report_unknown(Namespace::Setting, suggestion);
+            }
+            continue;
+        };
+        let listed_values: Vec<&str> = live_setting.allowed_values.split(',').collect();
+        let same_name = all_settings.iter().find(|setting| setting.key.rsplit('.').next() == key.rsplit('/').next());
+        if let Err(help) = validate_live_value(value, &listed_values, same_name.map(|setting| &setting.dial)) {
+            location.error(format!("`{key}` can't be `{value}`"), help);
+        }
+    }
+}
+
+/// Accepts the listed values, and any other number or duration if the setting's dial has that type.
+fn validate_live_value(value: &str, listed_values: &[&str], dial: Option<&Dial>) -> Result<(), String> {
+    match dial {
+        _ if listed_values.contains(&value) => Ok(()),
+        Some(Dial::Number { .. }) if value.parse::<u32>().is_ok() => Ok(()),
+        Some(Dial::Number { .. }) => Err("write a whole number".to_owned()),
+        Some(Dial::Duration { .. }) if value.parse::<Span>().is_ok() => Ok(()),
+        Some(Dial::Duration { .. }) => {
+            let or_never = if listed_values.contains(&"never") { ", or never" } else { "" };
+            Err(format!("write a duration, such as 50ms{or_never}"))
+        }
+        Some(Dial::Toggle(_) | Dial::Choice { .. } | Dial::DurationRange { .. } | Dial::Percentage(_)) | None => {
+            Err(suggest(value, listed_values.iter().copied()))
+        }
+    }
+}

@@ -1,0 +1,176 @@
+//! Resolves a lab's `[stake]`: the people, goods and counters that tie its picture to the lesson's story.
+
+use core::cmp::Reverse;
+
+use labs::{Holdings, Ledger, People, Shelf, Stake, Tally};
+use registry::Scenario;
+use sim::{Action, ProcessId, Time};
+use toml::Spanned;
+
+use super::claims::RunNames;
+use super::picture;
+use super::scope::LabScope;
+use crate::parse::lab::ParsedLab;
+use crate::parse::spec::stake::{LedgerSpec, ShelfSpec, StakeSpec, TallySpec};
+use crate::parse::spec::units::TimeText;
+use crate::problem::Namespace;
+use crate::resolve::plain_text::plain_text;
+use crate::snippet::Snippet;
+
+/// The number of tallies that fit under a picture.
+const TALLIES_MAX: usize = 4;
+
+pub(crate) fn resolve(parsed: &ParsedLab<'_>, scenario: &Scenario) -> Stake {
+    let spec = &parsed.spec.stake;
+    let toml = parsed.toml;
+    if let Some(extra) = spec.tally.get(TALLIES_MAX) {
+        toml.at(extra).error(format!("a lab can have at most {TALLIES_MAX} tallies"), "keep those that matter most");
+    }
+    if let Some(chosen) = &spec.picture {
+        picture::check_supported(*chosen.get_ref(), scenario, toml.at(chosen));
+    }
+
+    let resolver = StakeResolver { toml, scenario, scope: LabScope::new(scenario), names: RunNames::new(scenario) };
+    let mut stake = Stake {
+        people: resolver.people(spec),
+        databases: resolver.scope.node_list(&spec.databases, toml),
+        tally_since: spec.tally_since.as_ref().map(|since| resolver.tally_since(since)),
+        tallies: spec.tally.iter().map(|tally| resolver.tally(tally)).collect(),
+        shelf: spec.shelf.as_ref().map(|shelf| resolver.shelf(shelf)),
+        ledger: spec.ledger.as_ref().map(|ledger| resolver.ledger(ledger)),
+        picture: spec.picture.clone().map(Spanned::into_inner),
+        holdings: resolver.holdings(spec),
+        standstill: spec.standstill.as_ref().map(|text| resolver.standstill(toml.field(text))),
+    };
+    picture::apply_defaults(&mut stake, scenario);
+    stake
+}
+
+struct StakeResolver<'a> {
+    toml: Snippet<'a>,
+    scenario: &'a Scenario,
+    scope: LabScope,
+    names: RunNames<'a>,
+}
+
+impl StakeResolver<'_> {
+    fn people(&self, spec: &StakeSpec) -> People {
+        let render = |text| plain_text(self.toml.field(text));
+        People {
+            named: self.client_names(spec),
+            served: spec.served.as_ref().map(render).unwrap_or_default(),
+            refused: spec.refused.as_ref().map(render).unwrap_or_default(),
+            phrases: self.phrases(spec),
+        }
+    }
+
+    fn client_names(&self, spec: &StakeSpec) -> Vec<(ProcessId, String)> {
+        let Some(people) = &spec.people else { return Vec::new() };
+        let mut names = Vec::new();
+        for (client, name) in people.get_ref() {
+            if let Some(id) = self.scope.client(Snippet::new(client, self.toml.at(people))) {
+                names.push((id, name.clone()));
+            }
+        }
+        names.sort_unstable();
+        names
+    }
+
+    fn phrases(&self, spec: &StakeSpec) -> Vec<(String, String)> {
+        if let Some(replacement) = spec.phrases.get("") {
+            self.toml.at(replacement).error("this phrase replaces nothing", "write the text to replace before the `=`");
+        }
+        let mut phrases: Vec<_> = spec
+            .phrases
+            .iter()
+            .map(|(original, replacement)| (original.clone(), replacement.get_ref().clone()))
+            .collect();
+        // A phrase must be replaced before any shorter phrase that it contains.
+        phrases.sort_by_key(|(original, _)| Reverse(original.len()));
+        phrases
+    }
+
+    /// Resolves `latencies`, `cards` and `copies`, which compete for the same space.
+    fn holdings(&self, spec: &StakeSpec) -> Option<Holdings> {
+        if let Some(latencies) = &spec.latencies
+            && *latencies.get_ref()
+        {
+            let location = self.toml.at(latencies);
+            if !self.scenario.protocol.has_kv_clients() {
+                location.error("this system's clients have no individual requests to time", "remove `latencies`");
+            } else if spec.copies.is_some() || spec.cards.is_some() {
+                location.error("`latencies` can't be combined with `copies` or `cards`", "remove one of them");
+            }
+            return Some(Holdings::Latencies);
+        }
+        if let Some(cards) = &spec.cards
+            && *cards.get_ref()
+        {
+            if !picture::has_figures(self.scenario) {
+                self.toml.at(cards).error("this system has no figures", "remove `cards`");
+            } else if spec.copies.is_some() {
+                self.toml.at(cards).error("`cards` can't be combined with `copies`", "remove one of them");
+            }
+            return Some(Holdings::Figures);
+        }
+
+        let key = spec.copies.as_ref()?;
+        if !self.scenario.protocol.has_kv_clients() {
+            self.toml.at(key).error("these machines hold no values", "remove `copies`");
+        } else if self.scenario.script.iter().any(|step| matches!(step.action, Action::Request { .. })) {
+            // Without scripted requests, the reader may be the first to use the key.
+            self.check_key(key);
+        }
+        Some(Holdings::Copies(key.get_ref().clone()))
+    }
+
+    fn standstill(&self, text: Snippet<'_>) -> String {
+        if !self.scenario.protocol.has_leaders() {
+            text.location.error("no leader commits in this lab", "remove `standstill`");
+        }
+        plain_text(text)
+    }
+
+    fn tally(&self, table: &Spanned<TallySpec>) -> Tally {
+        let spec = table.get_ref();
+        Tally { of: spec.of, accepted: self.label(&spec.accepted, table), refused: self.label(&spec.refused, table) }
+    }
+
+    fn tally_since(&self, time: &Spanned<TimeText>) -> Time {
+        let TimeText(since) = *time.get_ref();
+        if self.scenario.protocol.tier_count() > 0 {
+            self.toml.at(time).error("a system under load has only totals", "remove `tally_since`");
+        } else if since >= self.scenario.until {
+            self.toml.at(time).error("the run is over by then", "choose a time before `until`");
+        }
+        since
+    }
+
+    fn shelf(&self, table: &Spanned<ShelfSpec>) -> Shelf {
+        let spec = table.get_ref();
+        self.check_key(&spec.key);
+        let mut sides: Vec<_> =
+            spec.sides.iter().map(|(name, nodes)| (name.clone(), self.scope.node_list(nodes, self.toml))).collect();
+        sides.sort_by_key(|(_, nodes)| nodes.clone());
+        Shelf { key: spec.key.get_ref().clone(), thing: spec.thing, things: self.label(&spec.things, table), sides }
+    }
+
+    fn ledger(&self, table: &Spanned<LedgerSpec>) -> Ledger {
+        let spec = table.get_ref();
+        self.check_key(&spec.key);
+        Ledger {
+            key: spec.key.get_ref().clone(),
+            told: self.label(&spec.told, table),
+            recorded: self.label(&spec.recorded, table),
+            counted: spec.counted,
+        }
+    }
+
+    fn check_key(&self, key: &Spanned<String>) {
+        self.toml.field(key).look_up(Namespace::Key, self.names.keys());
+    }
+
+    fn label<T>(&self, markdown: &str, table: &Spanned<T>) -> String {
+        plain_text(Snippet::new(markdown, self.toml.at(table)))
+    }
+}

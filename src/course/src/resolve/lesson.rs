@@ -1,0 +1,127 @@
+//! Resolves a lesson: its body, and its front matter.
+
+use super::catalog::ListedLesson;
+use super::index::CourseIndex;
+use super::links::{Linker, PageId, PageLinks};
+use super::page;
+use super::plain_text::plain_text;
+use super::prose::render_inline;
+use super::values::ValueCache;
+use crate::parse::document::{Body, Document};
+use crate::parse::numbers;
+use crate::parse::spec::front_matter::{IncidentSpec, LessonSpec, SourceSpec};
+use crate::parse::toml_text::Parsed;
+use crate::snippet::Snippet;
+use crate::types::{Incident, LabBlock, Meta, Page, Source};
+
+pub(crate) struct ResolvedLesson {
+    /// `None` if the front matter couldn't be parsed.
+    pub(crate) meta: Option<Meta>,
+    pub(crate) page: Page,
+    pub(crate) links: PageLinks,
+}
+
+pub(crate) fn resolve(
+    document: &Document<'_, LessonSpec>,
+    listed: &ListedLesson,
+    index: &CourseIndex,
+    cache: &mut ValueCache,
+) -> ResolvedLesson {
+    let body = &document.body;
+    let mut linker = Linker::new(PageId::Lesson(listed.id.clone()), body.source.location.file, index);
+    let mut page = page::resolve(body, &mut linker, cache);
+    page.origin = listed.origin(index);
+
+    let mut meta = None;
+    if let Some(front_matter) = &document.front_matter {
+        page.bare = numbers::find_unsourced(front_matter.toml.text, body);
+        meta = Some(resolve_front_matter(front_matter, listed, &page, &mut linker));
+    }
+    ResolvedLesson { meta, page, links: linker.links }
+}
+
+/// Resolves a file of frozen labs as if it were that lesson. Its links aren't checked, because their targets may be gone.
+pub(crate) fn resolve_frozen(
+    body: &Body<'_>,
+    lesson_id: &str,
+    index: &CourseIndex,
+    cache: &mut ValueCache,
+) -> Vec<LabBlock> {
+    let file = body.source.location.with_line(0);
+    if index.look_up_path(Snippet::new(lesson_id, file)).is_none() {
+        return Vec::new();
+    }
+    let mut linker = Linker::new(PageId::Lesson(lesson_id.to_owned()), file.file, index);
+    page::resolve(body, &mut linker, cache).labs().cloned().collect()
+}
+
+fn resolve_front_matter(
+    Parsed { toml, spec }: &Parsed<'_, LessonSpec>,
+    listed: &ListedLesson,
+    page: &Page,
+    linker: &mut Linker<'_>,
+) -> Meta {
+    if let Some(number) = &spec.number
+        && *number.get_ref() != listed.number
+        && !linker.index.is_remix
+    {
+        let help = format!("course.toml gives it the number {}", listed.number);
+        toml.at(number).error(format!("this is not lesson {}", number.get_ref()), help);
+    }
+    let title = plain_text(toml.field(&spec.title));
+    if let Some(listed_title) = &listed.title
+        && *listed_title != title
+    {
+        toml.at(&spec.title).error(format!("the title is “{title}”"), format!("course.toml calls it “{listed_title}”"));
+    }
+    for id in &spec.builds_on {
+        linker.index.check_lesson_exists(toml.field(id));
+    }
+
+    let mut render = |markdown| render_inline(toml.field(markdown), linker);
+    Meta {
+        number: listed.number,
+        title,
+        deck: plain_text(toml.field_by_key("deck", &spec.deck)),
+        minutes: spec.minutes.map_or_else(|| default_minutes(page), u32::from),
+        goals: spec.goals.iter().map(&mut render).collect(),
+        misconception: spec.misconception.as_ref().map(&mut render),
+        builds_on: spec.builds_on.iter().map(|id| id.get_ref().clone()).collect(),
+        incident: spec.incident.as_ref().map(|incident| resolve_incident(incident, *toml)),
+        takeaways: spec.takeaways.iter().map(&mut render).collect(),
+        sources: spec.sources.iter().map(|source| resolve_source(source, *toml)).collect(),
+    }
+}
+
+/// Prefers the speaker notes to an estimate, because the presenter's timer follows them.
+fn default_minutes(page: &Page) -> u32 {
+    match page.minutes_in_speaker_notes() {
+        0 => u32::try_from(page.estimated_minutes().max(1)).unwrap_or(u32::MAX),
+        planned => planned,
+    }
+}
+
+fn resolve_incident(spec: &IncidentSpec, toml: Snippet<'_>) -> Incident {
+    let url = toml.field(&spec.url);
+    let render = |markdown| plain_text(Snippet::new(markdown, url.location));
+    Incident { title: render(&spec.title), who: render(&spec.who), date: render(&spec.date), url: resolve_url(url) }
+}
+
+fn resolve_source(spec: &SourceSpec, toml: Snippet<'_>) -> Source {
+    let url = toml.field(&spec.url);
+    let render = |markdown| plain_text(Snippet::new(markdown, url.location));
+    Source {
+        title: render(&spec.title),
+        authors: render(&spec.authors),
+        venue: render(&spec.venue),
+        url: resolve_url(url),
+        note: render(&spec.note),
+    }
+}
+
+fn resolve_url(url: Snippet<'_>) -> String {
+    if !url.text.starts_with("https://") && !url.text.starts_with("http://") {
+        url.location.error(format!("`{}` is not a URL", url.text), "write https://…");
+    }
+    url.text.to_owned()
+}

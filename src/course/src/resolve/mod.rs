@@ -1,0 +1,25 @@
+//! Stage 3: turns specs and syntax trees into a course's data. It looks up names, builds labs, computes the values in
+//! the prose, and renders HTML.
+
+mod attack;
+mod blocks;
+pub(crate) mod catalog;
+mod controls;
+mod figures;
+pub(crate) mod glossary;
+mod history;
+pub(crate) mod home;
+pub(crate) mod index;
+pub(crate) mod lab;
+pub(crate) mod lesson;
+pub(crate) mod links;
+pub(crate) mod page;
+mod plain_text;
+mod prose;
+pub(crate) mod redirects;
+pub(crate) mod repair;
+pub(crate) mod routes;
+pub(crate) mod stock;
+pub(crate) mod tracks;
+pub(crate) mod values;
+pub(crate) mod workshops;

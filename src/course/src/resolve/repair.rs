@@ -1,0 +1,126 @@
+//! Decides which repair exercises a course has, and resolves each.
+
+use labs::attack::FaultGroup;
+use labs::attack::repair::{Exercise, RUN_LENGTH, Schedules};
+use labs::encode_run;
+use model::scenario::ClientConfig;
+use registry::scripts::Service;
+use registry::scripts::schedules::LATENCY;
+use registry::{ProtocolConfig, Scenario};
+use sim::{By, Network, Time};
+
+use super::lab::actions::resolve_script;
+use super::lab::scope::LabScope;
+use super::plain_text::plain_text;
+use super::stock;
+use crate::load::{FilePath, Folder};
+use crate::parse::attack::parse_fault_group;
+use crate::parse::id::UniqueIds;
+use crate::parse::manifest::Manifest;
+use crate::parse::spec::action::TimedActionSpec;
+use crate::parse::spec::repair::RepairSpec;
+use crate::parse::toml_text::Parsed;
+use crate::problem::{Namespace, Suggestion};
+use crate::snippet::Snippet;
+use crate::types::{Block, Lesson, Repair};
+
+const TRAPS_MAX: usize = 12;
+const DEFAULT_FAULTS: [FaultGroup; 4] =
+    [FaultGroup::Crashes, FaultGroup::Cuts, FaultGroup::Pauses, FaultGroup::Messages];
+
+/// Returns the id and the file of each listed repair. Without a list, a course gets the stock repairs if it links to them.
+pub(crate) fn find_files(manifest: &Manifest<'_>, lessons: &[&Lesson], folder: &Folder<'_>) -> Vec<(String, FilePath)> {
+    let stock_ids = stock::list_repair_ids(folder.stock);
+    let ids: Vec<Snippet<'_>> = match &manifest.spec.repairs {
+        Some(listed) => listed.iter().map(|id| manifest.toml.field(id)).collect(),
+        None if links_to_repairs(lessons) => stock_ids.iter().map(|id| manifest.toml.with_text(id)).collect(),
+        None => Vec::new(),
+    };
+
+    let mut unique_ids = UniqueIds::default();
+    let mut files = Vec::new();
+    for id in ids {
+        if !unique_ids.insert(id) {
+            continue;
+        }
+        let path = format!("repairs/{}.toml", id.text);
+        if let Some(file) = folder.find_local(&path).or_else(|| folder.find_stock(&path)) {
+            files.push((id.text.to_owned(), file));
+        } else if stock_ids.is_empty() {
+            id.report_unknown(Namespace::Repair, Suggestion::Hint(format!("write {path}")));
+        } else {
+            let hint = format!("write {path}, or {}", Suggestion::new(id.text, &stock_ids));
+            id.report_unknown(Namespace::Repair, Suggestion::Hint(hint));
+        }
+    }
+    files
+}
+
+fn links_to_repairs(lessons: &[&Lesson]) -> bool {
+    let mut blocks = lessons.iter().flat_map(|lesson| &lesson.page.body);
+    blocks.any(|block| matches!(block, Block::Html(html) if html.contains("href=\"../../repairs/")))
+}
+
+pub(crate) fn resolve(id: &str, Parsed { toml, spec }: &Parsed<'_, RepairSpec>) -> Option<Repair> {
+    let service_names = Service::NAMED.iter().map(|(name, _)| name);
+    let service_index = toml.field_by_key("service", &spec.service).look_up(Namespace::Service, service_names)?;
+    let (_, service) = Service::NAMED[service_index];
+
+    let render = |key, markdown| plain_text(toml.field_by_key(key, markdown));
+    Some(Repair {
+        id: id.to_owned(),
+        file: toml.location.file.to_owned(),
+        title: render("title", &spec.title),
+        task: render("task", &spec.task),
+        requests: service.request_help().iter().copied().map(str::to_owned).collect(),
+        hints: spec.hints.iter().map(|hint| render("hints", hint)).collect(),
+        debrief: render("debrief", &spec.debrief),
+        exercise: Exercise {
+            script: spec.script.get_ref().replace("\r\n", "\n"),
+            solution: spec.solution.get_ref().replace("\r\n", "\n"),
+            schedules: resolve_schedules(spec, *toml, service)?,
+            trap_titles: spec.trap.iter().map(|trap| render("trap", &trap.title)).collect(),
+        },
+    })
+}
+
+fn resolve_schedules(spec: &RepairSpec, toml: Snippet<'_>, service: Service) -> Option<Schedules> {
+    if spec.trap.len() > TRAPS_MAX {
+        toml.at_key("trap").error(format!("there are {} traps", spec.trap.len()), format!("keep at most {TRAPS_MAX}"));
+    }
+    // The script stays empty, because each attack supplies the reader's.
+    let base = Scenario {
+        protocol: ProtocolConfig::of_script(service, String::new()),
+        nodes: spec.nodes.clone(),
+        clients: service.client_names().iter().copied().map(ClientConfig::idle).collect(),
+        seed: 1,
+        network: Network::uniform(LATENCY, LATENCY),
+        script: Vec::new(),
+        until: RUN_LENGTH,
+    };
+    if let Err(error) = base.validate() {
+        return toml.at_key("nodes").fail(error.problem, "");
+    }
+    let faults = match &spec.faults {
+        Some(names) => names.iter().filter_map(|name| parse_fault_group(toml.field_by_key("faults", name))).collect(),
+        None => DEFAULT_FAULTS.to_vec(),
+    };
+    Some(Schedules {
+        example: encode_schedule(&spec.example, toml, &base),
+        traps: spec.trap.iter().map(|trap| encode_schedule(&trap.at, toml, &base)).collect(),
+        faults,
+    })
+}
+
+fn encode_schedule(actions: &[TimedActionSpec], toml: Snippet<'_>, base: &Scenario) -> String {
+    let checkpoint = toml.location.checkpoint();
+    let (script, _) = resolve_script(actions, By::Lesson, toml, &LabScope::new(base));
+    let scenario = Scenario { script, ..base.clone() };
+    if checkpoint.is_clean()
+        && let Some(first) = actions.first()
+        && let Err(error) = scenario.validate()
+    {
+        toml.at(&first.time).error(format!("this schedule can't be run: {error}"), "");
+    }
+    encode_run(&scenario, Time::ZERO)
+}

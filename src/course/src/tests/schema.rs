@@ -1,0 +1,66 @@
+//! The released course and the random scenarios use everything that an author can write.
+
+use std::path::Path;
+
+use check::Predicate;
+use labs::write::{Heading, lab_toml};
+use model::chunks::AnyConfig as _;
+use registry::{ProtocolConfig, random};
+use sim::Time;
+
+use super::vocabulary::{common_names, keys, missing_from, setting_names, variants};
+use crate::parse::spec::action::{ActionSpec, MessageSpec};
+use crate::parse::spec::lab::LinkSpec;
+use crate::types::Course;
+
+/// Fails if a released name is renamed or removed, and if a new one is missing from the released course.
+#[test]
+fn a_course_with_every_released_name_is_still_valid() {
+    let dir = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/released");
+    if let Err(problems) = Course::read(&dir) {
+        panic!("{}", problems.iter().map(|problem| format!("{problem}\n")).collect::<String>());
+    }
+
+    let files = ["course.toml", "glossary.toml", "home.md", "workshops.md", "part/pages.md", "part/labs.md"];
+    let text = files.map(|file| std::fs::read_to_string(dir.join(file)).unwrap()).concat();
+    let mut names = common_names();
+    names.extend(variants::<Predicate>());
+    names.extend(ProtocolConfig::all().flat_map(|mut protocol| setting_names(protocol.settings().unwrap())));
+    let missing = missing_from(&text, &names);
+    assert!(missing.is_empty(), "add these to src/course/tests/released, and change nothing there: {missing:?}");
+}
+
+#[test]
+fn random_scenarios_have_every_setting_and_every_action() {
+    let heading = Heading { id: "random", title: "T", caption: "C", poster: Time::ZERO, remark: "" };
+    for mut protocol in ProtocolConfig::all() {
+        let name = protocol.name();
+        let labs: String = (0..200).map(|seed| lab_toml(&random::scenario(name, seed), &heading)).collect();
+
+        let setting_keys =
+            setting_names(protocol.settings().unwrap()).into_iter().filter(|name| !name.starts_with('"'));
+        let has_message_kinds = !protocol.message_kinds().is_empty();
+        let message_keys = keys::<MessageSpec>().into_iter().filter(|key| key != "kind" || has_message_kinds);
+        for key in setting_keys.chain(keys::<LinkSpec>()).chain(message_keys) {
+            let is_used = labs.contains(&format!("{key} = ")) || labs.contains(&format!(".{key}]"));
+            assert!(is_used, "no random scenario of {name} has `{key}`: see `System::random_config`");
+        }
+
+        if protocol.accepts_admin() {
+            for action in variants::<ActionSpec>() {
+                let is_used = labs.contains(&format!("do = {{ {action} = "));
+                assert!(is_used, "no random scenario does `{action}`: add it to registry/src/random/script.rs");
+            }
+        }
+    }
+}
+
+/// Another test writes random scenarios as TOML and reads them back, so a new action also needs an [`ActionSpec`].
+#[test]
+fn random_scripts_have_every_variant_of_action() {
+    let scripts: String = (0..50).map(|seed| format!("{:?}", random::scenario("raft", seed).script)).collect();
+    for variant in variants::<sim::Action<model::Op>>() {
+        let is_used = ["(", " "].iter().any(|suffix| scripts.contains(&format!("action: {variant}{suffix}")));
+        assert!(is_used, "add `Action::{variant}` to registry/src/random/script.rs");
+    }
+}

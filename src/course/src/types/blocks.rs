@@ -1,0 +1,103 @@
+//! The blocks that make up a page.
+
+use check::history::Level;
+use labs::Claim;
+use labs::board::Board;
+use sim::Time;
+
+use super::lab::{AttackClaim, LabBlock};
+use super::worksheet::Worksheet;
+
+#[derive(Clone, Debug, PartialEq)]
+pub enum Block {
+    /// A stretch of prose: paragraphs, headings, footnotes, callouts, lists, tables and code.
+    Html(String),
+    Lab(Box<LabBlock>),
+    Predict(Predict),
+    Notes(SpeakerNotes),
+    Board(Box<BoardBlock>),
+    Worksheet(Worksheet),
+}
+
+impl Block {
+    /// Estimates the time that a reader spends working with the block. Reading time is counted separately.
+    pub(super) fn activity_minutes(&self) -> usize {
+        match self {
+            Self::Html(_) | Self::Notes(_) => 0,
+            Self::Predict(_) => 1,
+            Self::Worksheet(_) => 5,
+            Self::Board(block) if block.board.aim.is_none() => 3,
+            Self::Lab(block) if block.lab.challenge.is_none() => 4,
+            Self::Board(_) | Self::Lab(_) => 7,
+        }
+    }
+}
+
+/// A `history` block: a client history that the reader can edit, with the lesson's claims about it.
+#[derive(Clone, Debug, PartialEq)]
+pub struct BoardBlock {
+    pub board: Board,
+    /// The consistency models that it is claimed to satisfy.
+    pub holds: Vec<Level>,
+    /// The consistency models that it is claimed to violate.
+    pub fails: Vec<Level>,
+    pub line: usize,
+}
+
+/// A `predict` block: a multiple-choice question that the reader answers before a lab or a history reveals the answer.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Predict {
+    /// Unique on the page.
+    pub id: String,
+    /// HTML.
+    pub question: String,
+    /// HTML, in the author's order. Readers' guesses are stored as indices into this list.
+    pub choices: Vec<String>,
+    /// Indices into `choices`, in display order.
+    pub order: Vec<usize>,
+    /// An index into `choices`.
+    pub answer: usize,
+    /// The id of the lab or history on the same page that reveals the answer.
+    pub plate: String,
+    /// The time at which the lab reveals it; `None` for a history or an attack.
+    pub at: Option<Time>,
+    /// The attack on the lab that reveals it, if any.
+    pub attack: Option<Box<AttackClaim>>,
+    /// The explanation, as HTML.
+    pub because: String,
+    /// Claims about the lab that back the answer. A history carries its own.
+    pub claims: Vec<Claim>,
+    pub line: usize,
+}
+
+impl Predict {
+    /// Returns the position of the right answer in display order.
+    pub fn answer_shown(&self) -> usize {
+        self.order.iter().position(|index| *index == self.answer).unwrap_or(self.answer)
+    }
+}
+
+/// A `recall` block: a question about an earlier lesson.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Recall {
+    /// HTML.
+    pub question: String,
+    /// HTML.
+    pub answer: String,
+    /// The id of the earlier lesson.
+    pub from: String,
+    pub line: usize,
+}
+
+/// A `notes` block: guidance for the presenter. The texts are HTML, and may be empty.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct SpeakerNotes {
+    pub minutes: u32,
+    /// A question for the room.
+    pub ask: String,
+    /// Something to demonstrate.
+    pub show: String,
+    /// Common mistakes and pitfalls.
+    pub warn: String,
+    pub line: usize,
+}

@@ -1,0 +1,121 @@
+//! A course and its table of contents.
+
+use super::glossary::Term;
+use super::lab::LabBlock;
+use super::lesson::Lesson;
+use super::page::Page;
+use super::repair::Repair;
+use super::routes::{Route, Symptom};
+use super::workshops::Workshops;
+use crate::problem::Problem;
+
+/// A course that was read without errors. See [`Course::read`].
+#[derive(Clone, Debug, PartialEq)]
+pub struct Course {
+    pub title: String,
+    /// One sentence on what the course offers.
+    pub promise: String,
+    pub parts: Vec<Part>,
+    pub home: Home,
+    pub workshops: Option<Workshops>,
+    /// Sorted alphabetically.
+    pub glossary: Vec<Term>,
+    pub routes: Vec<Route>,
+    pub symptoms: Vec<Symptom>,
+    pub moved: Vec<Moved>,
+    /// Sorted by edition, oldest first.
+    pub frozen: Vec<FrozenLabs>,
+    pub repairs: Vec<Repair>,
+    /// Problems that don't stop the course from working. [`crate::teaching_warnings`] includes them.
+    pub warnings: Vec<Problem>,
+}
+
+impl Course {
+    /// Returns the written lessons, in order.
+    pub fn lessons(&self) -> impl Iterator<Item = &Lesson> {
+        self.parts.iter().flat_map(Part::lessons)
+    }
+
+    pub fn lesson(&self, id: &str) -> Option<&Lesson> {
+        self.lessons().find(|lesson| lesson.id == id)
+    }
+
+    /// Returns the table of contents, including lessons that are only planned.
+    pub fn entries(&self) -> impl Iterator<Item = (&Part, &Entry)> {
+        self.parts.iter().flat_map(|part| part.entries.iter().map(move |entry| (part, entry)))
+    }
+
+    pub fn entry(&self, id: &str) -> Option<&Entry> {
+        self.entries().map(|(_, entry)| entry).find(|entry| entry.id == id)
+    }
+
+    /// Returns the home page, followed by the lessons' pages.
+    pub fn pages(&self) -> impl Iterator<Item = &Page> {
+        core::iter::once(&self.home.page).chain(self.lessons().map(|lesson| &lesson.page))
+    }
+
+    /// Returns the version of a lab that frames of an edition show: a frozen one if there is one, or else `block` itself.
+    pub fn lab_in_edition<'a>(&'a self, edition: u32, lesson: &str, block: &'a LabBlock) -> &'a LabBlock {
+        self.frozen
+            .iter()
+            .filter(|frozen| frozen.edition >= edition && frozen.lesson == lesson)
+            .flat_map(|frozen| &frozen.labs)
+            .find(|frozen| frozen.lab.id == block.lab.id)
+            .unwrap_or(block)
+    }
+}
+
+/// A group of related lessons.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Part {
+    /// The name of its folder, and the first segment of its lessons' paths.
+    pub id: String,
+    pub title: String,
+    pub blurb: String,
+    pub entries: Vec<Entry>,
+}
+
+impl Part {
+    /// Returns the written lessons, in order.
+    pub fn lessons(&self) -> impl Iterator<Item = &Lesson> {
+        self.entries.iter().filter_map(|entry| entry.lesson.as_ref())
+    }
+}
+
+/// A lesson's entry in the table of contents.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Entry {
+    /// The stem of its file name, and the last segment of its path.
+    pub id: String,
+    /// Counts from 1, across all parts.
+    pub number: u32,
+    pub title: String,
+    pub blurb: String,
+    /// `None` if the lesson is planned but not written yet.
+    pub lesson: Option<Lesson>,
+}
+
+#[derive(Clone, Debug, PartialEq)]
+pub struct Home {
+    pub title: String,
+    /// The paragraph under the title.
+    pub deck: String,
+    pub page: Page,
+}
+
+/// A redirect from a lesson's former path. Both paths are relative to the site's root: `agreement/electing-a-leader/`.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Moved {
+    pub from: String,
+    pub to: String,
+}
+
+/// Earlier versions of a lesson's labs, kept so that embedded frames keep playing the same runs.
+#[derive(Clone, Debug, PartialEq)]
+pub struct FrozenLabs {
+    /// The last edition that plays them.
+    pub edition: u32,
+    /// The lesson's id.
+    pub lesson: String,
+    pub labs: Vec<LabBlock>,
+}

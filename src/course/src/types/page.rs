@@ -1,0 +1,143 @@
+//! The body of a lesson, the home page or the workshops page.
+
+use std::collections::BTreeMap;
+
+use super::blocks::{Block, BoardBlock, Predict, Recall, SpeakerNotes};
+use super::lab::{AttackClaim, LabBlock};
+use crate::problem::Markup;
+
+/// The reading speed that is assumed for technical prose.
+const WORDS_PER_MINUTE: usize = 150;
+
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct Page {
+    /// The source file, as messages name it.
+    pub file: String,
+    pub origin: Origin,
+    /// Markup that ended up as visible text, by line.
+    pub literal_markup: BTreeMap<usize, Markup>,
+    pub sections: Vec<Section>,
+    pub body: Vec<Block>,
+    /// Shown at the end of the page, wherever the author wrote them.
+    pub recalls: Vec<Recall>,
+    /// The ids of the glossary terms that the prose marks.
+    pub terms: Vec<String>,
+    /// Counts prose, footnotes and `real` blocks.
+    pub words: usize,
+    pub bare: Vec<UnsourcedNumber>,
+    /// The number of systems in `real` blocks.
+    pub real_systems: usize,
+    pub practice: Option<Practice>,
+    /// The attacks that controls in the prose start.
+    pub attacks: Vec<AttackClaim>,
+}
+
+impl Page {
+    pub fn labs(&self) -> impl Iterator<Item = &LabBlock> {
+        self.body.iter().filter_map(|block| match block {
+            Block::Lab(lab) => Some(lab.as_ref()),
+            _ => None,
+        })
+    }
+
+    pub fn lab(&self, id: &str) -> Option<&LabBlock> {
+        self.labs().find(|block| block.lab.id == id)
+    }
+
+    pub(crate) fn lab_mut(&mut self, id: &str) -> Option<&mut LabBlock> {
+        self.body.iter_mut().find_map(|block| match block {
+            Block::Lab(block) if block.lab.id == id => Some(block.as_mut()),
+            _ => None,
+        })
+    }
+
+    pub fn boards(&self) -> impl Iterator<Item = &BoardBlock> {
+        self.body.iter().filter_map(|block| match block {
+            Block::Board(history) => Some(history.as_ref()),
+            _ => None,
+        })
+    }
+
+    pub fn predicts(&self) -> impl Iterator<Item = &Predict> {
+        self.body.iter().filter_map(|block| match block {
+            Block::Predict(prediction) => Some(prediction),
+            _ => None,
+        })
+    }
+
+    pub fn notes(&self) -> impl Iterator<Item = &SpeakerNotes> {
+        self.body.iter().filter_map(|block| match block {
+            Block::Notes(notes) => Some(notes),
+            _ => None,
+        })
+    }
+
+    pub(crate) fn has_section(&self, anchor: &str) -> bool {
+        self.sections.iter().any(|section| section.anchor == anchor)
+    }
+
+    /// Estimates how long the optional exercises take, if there are any.
+    pub fn practice_minutes(&self) -> Option<usize> {
+        let practice = self.practice?;
+        Some(estimate_minutes(&self.body[practice.first_block..], self.words - practice.words_before))
+    }
+
+    /// Estimates how long the page takes without its optional exercises.
+    pub(crate) fn estimated_minutes(&self) -> usize {
+        let end = self.practice.map_or(self.body.len(), |practice| practice.first_block);
+        estimate_minutes(&self.body[..end], self.words_before_practice()) + self.recalls.len()
+    }
+
+    pub(crate) fn words_before_practice(&self) -> usize {
+        self.practice.map_or(self.words, |practice| practice.words_before)
+    }
+
+    pub(crate) fn minutes_in_speaker_notes(&self) -> u32 {
+        self.notes().map(|notes| notes.minutes).fold(0, u32::saturating_add)
+    }
+}
+
+fn estimate_minutes(blocks: &[Block], word_count: usize) -> usize {
+    word_count.div_ceil(WORDS_PER_MINUTE) + blocks.iter().map(Block::activity_minutes).sum::<usize>()
+}
+
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub enum Origin {
+    /// Written by the course's author.
+    #[default]
+    Own,
+    /// Taken unchanged from the stock course.
+    Stock,
+    /// The author's copy of a stock lesson.
+    Adapted,
+}
+
+/// A `##` heading.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Section {
+    /// Such as `14.1`; empty outside lessons.
+    pub number: String,
+    pub title: String,
+    pub anchor: String,
+}
+
+/// The start of a lesson's optional exercises, which run to the end of its body. They are shown after the takeaways.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Practice {
+    /// An index into [`Page::body`].
+    pub first_block: usize,
+    pub words_before: usize,
+}
+
+impl Practice {
+    /// The id of the heading that starts the exercises.
+    pub const ANCHOR: &str = "practice";
+}
+
+/// A number in the prose that appears in none of the page's labs, in a paragraph that cites no source.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct UnsourcedNumber {
+    /// The author's spelling, such as `1,234.5`.
+    pub number: String,
+    pub line: usize,
+}

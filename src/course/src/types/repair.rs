@@ -1,0 +1,22 @@
+//! Repair exercises.
+
+use labs::attack::repair::Exercise;
+
+/// A script with a planted bug, which the reader fixes until it survives an attack.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Repair {
+    /// The stem of its file name, and the last segment of its path.
+    pub id: String,
+    /// The source file, as messages name it.
+    pub file: String,
+    pub title: String,
+    /// The symptom and the goal.
+    pub task: String,
+    /// One line of help for each request that clients send.
+    pub requests: Vec<String>,
+    /// Revealed one at a time.
+    pub hints: Vec<String>,
+    /// Shown once the repair is solved; may be empty.
+    pub debrief: String,
+    pub exercise: Exercise,
+}
