@@ -3,7 +3,7 @@
 use core::ops::Range;
 use std::collections::BTreeMap;
 
-use pulldown_cmark::{Event, Tag, TagEnd};
+use pulldown_cmark::{Event, Tag};
 use serde::de::DeserializeOwned;
 
 use super::fenced::{self, FencedBlock};
@@ -87,7 +87,7 @@ fn extract_footnotes<'a>(mut tokens: &[Token<'a>]) -> (Vec<Token<'a>>, BTreeMap<
             main_text.push(token.clone());
             continue;
         };
-        let content = take_content(&mut tokens, TagEnd::FootnoteDefinition);
+        let content = take_content(&mut tokens);
         let footnote = Footnote { location: token.location, tokens: content.to_vec() };
         if footnotes.insert(label.to_string(), footnote).is_some() {
             token.location.error(format!("the note `{label}` is defined twice"), "rename one");

@@ -67,8 +67,17 @@ pub(crate) fn split_elements<'t, 'a>(tokens: &'t [Token<'a>]) -> impl Iterator<I
 }
 
 /// Given the tokens after a start tag, returns the element's content and advances `rest` past its end tag.
-pub(crate) fn take_content<'t, 'a>(rest: &mut &'t [Token<'a>], end_tag: TagEnd) -> &'t [Token<'a>] {
-    let length = rest.iter().position(|token| token.event == Event::End(end_tag)).unwrap_or(rest.len());
+pub(crate) fn take_content<'t, 'a>(rest: &mut &'t [Token<'a>]) -> &'t [Token<'a>] {
+    let mut depth = 1;
+    let end = rest.iter().position(|token| {
+        match token.event {
+            Event::Start(_) => depth += 1,
+            Event::End(_) => depth -= 1,
+            _ => {}
+        }
+        depth == 0
+    });
+    let length = end.unwrap_or(rest.len());
     let content = &rest[..length];
     *rest = rest.get(length + 1..).unwrap_or_default();
     content

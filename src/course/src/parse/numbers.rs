@@ -3,7 +3,7 @@
 //! This is a heuristic. Any number that happens to occur in a lab passes, and no source is consulted. It catches numbers
 //! that an author once worked out by hand, or quoted from memory.
 
-use pulldown_cmark::{CodeBlockKind, Event, HeadingLevel, Tag, TagEnd};
+use pulldown_cmark::{CodeBlockKind, Event, HeadingLevel, Tag};
 
 use super::control::is_control;
 use super::document::{Body, Node};
@@ -119,7 +119,7 @@ fn text_outside_code<'a>(mut tokens: &'a [Token<'_>]) -> Vec<Snippet<'a>> {
     while let Some(token) = tokens.split_off_first() {
         match &token.event {
             Event::Start(Tag::CodeBlock(CodeBlockKind::Fenced(_))) => {
-                take_content(&mut tokens, TagEnd::CodeBlock);
+                take_content(&mut tokens);
             }
             Event::Text(text) => texts.push(Snippet::new(text, token.location)),
             _ => {}

@@ -16,7 +16,7 @@ use crate::types::{Block, Page, Practice};
 pub(crate) fn resolve<'a>(body: &'a Body<'a>, linker: &mut Linker<'a>, cache: &mut ValueCache) -> Page {
     let figures = Figures::resolve(body, linker.lesson_number());
 
-    let values = ValueResolver { source: body.source, figures: &figures, cache };
+    let values = ValueResolver::new(body.source, &figures, cache);
     let mut builder = PageBuilder {
         context: PageContext { linker, figures: &figures, values },
         footnotes: Footnotes::new(&body.footnotes),
@@ -56,7 +56,7 @@ impl PageBuilder<'_, '_> {
         let main_text =
             MainText { figures: self.context.figures, footnotes: &mut self.footnotes, page: &mut self.page };
         let html = Renderer { linker: self.context.linker, main_text: Some(main_text) }.render_element(tokens);
-        self.pending_html += &self.context.values.fill(&html, tokens[0].location.line);
+        self.pending_html += &self.context.values.fill(&html, tokens[0].location);
     }
 
     fn add_fenced(&mut self, block: &FencedBlock<'_>) {

@@ -25,36 +25,40 @@ struct Measurement {
 }
 
 pub(crate) struct ValueResolver<'a> {
-    /// The page's Markdown. Values are filled in after rendering, so their lines have to be looked up here.
-    pub(super) source: Snippet<'a>,
-    pub(super) figures: &'a Figures,
-    pub(super) cache: &'a mut ValueCache,
+    /// The lines of the page's Markdown that contain `{{`. Values are filled in after rendering, which loses their lines.
+    source_lines: Vec<Snippet<'a>>,
+    figures: &'a Figures,
+    cache: &'a mut ValueCache,
 }
 
 impl<'a> ValueResolver<'a> {
-    /// Replaces the values in text that was rendered from the Markdown at `first_line`.
-    pub(super) fn fill(&mut self, text: &str, first_line: usize) -> String {
+    pub(super) fn new(source: Snippet<'a>, figures: &'a Figures, cache: &'a mut ValueCache) -> Self {
+        Self { source_lines: source.lines().filter(|line| line.text.contains("{{")).collect(), figures, cache }
+    }
+
+    /// Replaces the values in text that was rendered from the Markdown at `start`.
+    pub(super) fn fill(&mut self, text: &str, start: Location<'_>) -> String {
         let mut filled = String::new();
         let mut rest = text;
         while let Some((before, inside)) = rest.split_once("{{") {
             let Some((expression, after)) = inside.split_once("}}") else {
-                let location = self.locate(first_line, |line| line.rfind("{{") > line.rfind("}}"));
-                location.error("a value is not closed", "end it with }}, or write \\{{ for two braces");
+                let line = self.find_line(start, |line| line.rfind("{{") > line.rfind("}}"));
+                start.with_line(line).error("a value is not closed", "end it with }}, or write \\{{ for two braces");
                 break;
             };
-            let location = self.locate(first_line, |line| line.contains("{{") && line.contains(expression));
+            let line = self.find_line(start, |line| line.contains(expression));
             filled.push_str(before);
-            filled.extend(self.evaluate(Snippet::new(expression, location)));
+            filled.extend(self.evaluate(Snippet::new(expression, start.with_line(line))));
             rest = after;
         }
         filled + rest
     }
 
-    /// Finds the first matching line from `first_line` on. The search wraps around, because a footnote can be anywhere.
-    fn locate(&self, first_line: usize, is_match: impl Fn(&str) -> bool) -> Location<'a> {
-        let later_lines = self.source.lines().skip_while(|line| line.location.line < first_line);
-        let found = later_lines.chain(self.source.lines()).find(|line| is_match(line.text));
-        found.map_or(self.source.location.with_line(first_line), |line| line.location)
+    /// Finds the first matching line from `start` on. The search wraps around, because a footnote can be anywhere.
+    fn find_line(&self, start: Location<'_>, is_match: impl Fn(&str) -> bool) -> usize {
+        let split = self.source_lines.partition_point(|line| line.location.line < start.line);
+        let (earlier, later) = self.source_lines.split_at(split);
+        later.iter().chain(earlier).find(|line| is_match(line.text)).map_or(start.line, |line| line.location.line)
     }
 
     fn evaluate(&mut self, expression: Snippet<'_>) -> Option<String> {

@@ -18,7 +18,7 @@ impl PageContext<'_, '_> {
     /// Renders a string of Markdown as HTML, with its links and computed values.
     pub(super) fn render(&mut self, markdown: Snippet<'_>) -> String {
         let html = render_inline_with_values(markdown, self.linker);
-        self.values.fill(&html, markdown.location.line)
+        self.values.fill(&html, markdown.location)
     }
 
     /// Like [`Self::render`]. A missing string becomes an empty one.

@@ -1,6 +1,6 @@
 //! A lab's `row`: controls that are part of its figure. Each item is one control, with optional text around it.
 
-use pulldown_cmark::{Event, Tag, TagEnd};
+use pulldown_cmark::{Event, Tag};
 use toml::Spanned;
 
 use crate::parse::control::is_control;
@@ -38,7 +38,7 @@ fn render_item(markdown: Snippet<'_>, block: &LabBlock, linker: &mut Linker<'_>)
 
     let before = render_tokens(&tokens[..start], linker);
     let mut rest = &tokens[start + 1..];
-    let label = render_tokens(take_content(&mut rest, TagEnd::Link), linker);
+    let label = render_tokens(take_content(&mut rest), linker);
     let after = render_tokens(rest, linker);
     let mut control = Control::from_link(&tokens[start], label)?;
 

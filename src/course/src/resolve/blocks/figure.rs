@@ -60,7 +60,7 @@ fn resolve_sentence(
     }
 
     let markdown = toml.field(&spec.text);
-    let text = context.values.fill(&plain_text_with_values(markdown), markdown.location.line);
+    let text = context.values.fill(&plain_text_with_values(markdown), markdown.location);
     // A sentence has to be short enough to read while the lab is playing.
     let length = visible_length(&text);
     if length > SAID_MAX {

@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use pulldown_cmark::{Event, Tag, TagEnd};
+use pulldown_cmark::{Event, Tag};
 
 use crate::parse::document::Footnote;
 use crate::parse::markdown::{Token, take_content};
@@ -55,7 +55,7 @@ pub(super) fn report_undefined(mut tokens: &[Token<'_>]) {
         match &token.event {
             Event::Text(piece) => text.push_str(piece),
             Event::Start(Tag::CodeBlock(_)) => {
-                take_content(&mut tokens, TagEnd::CodeBlock);
+                take_content(&mut tokens);
             }
             _ => text.clear(),
         }

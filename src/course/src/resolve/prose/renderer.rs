@@ -95,15 +95,15 @@ impl<'a> Renderer<'_, 'a> {
         let location = token.location;
         match tag {
             Tag::Emphasis if is_node_name(cursor.rest) => {
-                let name = strip_markup(cursor.take_content(tag));
+                let name = strip_markup(cursor.take_content());
                 cursor.output.push_raw(format!(r#"<span class="nd">{name}</span>"#));
             }
             Tag::Heading { level, id, .. } => {
-                let heading = Heading { level: *level, id: id.as_deref(), content: cursor.take_content(tag), location };
+                let heading = Heading { level: *level, id: id.as_deref(), content: cursor.take_content(), location };
                 cursor.output.push_raw(self.render_heading(&heading).unwrap_or_default());
             }
             Tag::Link { link_type, dest_url, .. } => {
-                let content = cursor.take_content(tag);
+                let content = cursor.take_content();
                 let html = if let Some(id) = dest_url.strip_prefix("term:") {
                     cursor.attach_punctuation(self.render_term(Snippet::new(id, location), content))
                 } else if is_control(dest_url) {
@@ -122,13 +122,13 @@ impl<'a> Renderer<'_, 'a> {
                 {
                     location.error(format!("a {name} block can't be inside another block"), "move it out");
                 }
-                let code = strip_markup(cursor.take_content(tag));
+                let code = strip_markup(cursor.take_content());
                 cursor.output.push_event(token.event.clone());
                 cursor.output.push_code(&code);
                 cursor.output.push_event(Event::End(TagEnd::CodeBlock));
             }
             Tag::HtmlBlock if is_comment(token.remaining_source()) => {
-                cursor.take_content(tag);
+                cursor.take_content();
             }
             Tag::HtmlBlock => cursor.output.push_event(Event::Start(Tag::Paragraph)),
             Tag::BlockQuote(Some(kind)) => cursor.output.push_raw(open_callout(*kind)),
@@ -213,9 +213,9 @@ struct Cursor<'t> {
 }
 
 impl<'t> Cursor<'t> {
-    /// Skips past the end of the element that `tag` has just opened, and returns its content.
-    fn take_content(&mut self, tag: &Tag<'_>) -> &'t [Token<'t>] {
-        take_content(&mut self.rest, tag.to_end())
+    /// Skips past the end of the element that has just been opened, and returns its content.
+    fn take_content(&mut self) -> &'t [Token<'t>] {
+        take_content(&mut self.rest)
     }
 
     /// Wraps a term together with the punctuation after it. A browser may otherwise break the line after the button.
