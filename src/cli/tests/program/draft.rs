@@ -62,5 +62,5 @@ fn a_resident_draft_follows_edits_survives_a_mistake_and_takes_up_the_app() {
     assert!(child.wait().unwrap().success());
     let mut complaints = String::new();
     child.stderr.take().unwrap().read_to_string(&mut complaints).unwrap();
-    assert!(complaints.contains("leaders.md:") && complaints.contains("can't be worked out"), "{complaints}");
+    assert!(complaints.contains("leaders.md:") && complaints.contains("can't be calculated"), "{complaints}");
 }

@@ -176,7 +176,11 @@ fn a_value_names_a_lab_a_moment_and_a_measure() {
         "21: this value is at 21000 ms, after the run's end at 20000 ms; choose an earlier time or raise `until`",
     );
     assert_error(value, "{{first 2s epoch D}}", "21: `epoch D` can't be measured in lab `first`");
-    assert_error(value, "{{first 2s leaders", "21: a value is not closed; end it with }}, or \\{{ for two braces");
+    assert_error(
+        value,
+        "{{first 2s leaders",
+        "21: a value is not closed; end it with }}, or write \\{{ for two braces",
+    );
     assert_error(value, "{{first 2s goodput 1s}}", "21: `goodput 1s` can't be measured in lab `first`");
     assert_error(value, "{{2 * / 3}}", "21: `2 * / 3` can't be calculated");
     let misplaced_at = |line| {

@@ -141,7 +141,7 @@ fn the_manuals_example_is_broken_and_its_solution_is_not() {
 fn a_mistake_in_a_file_is_told_with_its_line() {
     let cases = [
         ("\"counter\"", "\"countr\"", "total.toml:3: there is no service `countr`; did you mean `counter`?"),
-        ("[\"crashes\"]", "[\"crash\"]", "total.toml:5: `crash` is no kind of fault; did you mean `crashes`?"),
+        ("[\"crashes\"]", "[\"crash\"]", "total.toml:5: unknown kind of fault `crash`; did you mean `crashes`?"),
         ("let total = 0;", "total = 0;", "total.toml:13: there is no variable `total` here"),
         ("crash = \"Till\"", "crash = \"Til\"", "total.toml:38:"),
     ];
