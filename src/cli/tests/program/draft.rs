@@ -67,5 +67,5 @@ fn a_resident_draft_follows_edits_survives_an_error_and_picks_up_the_wasm() {
     assert!(child.wait().unwrap().success());
     let mut stderr = String::new();
     child.stderr.take().unwrap().read_to_string(&mut stderr).unwrap();
-    assert!(stderr.contains("leaders.md:") && stderr.contains("can't be worked out"), "{stderr}");
+    assert!(stderr.contains("leaders.md:") && stderr.contains("can't be calculated"), "{stderr}");
 }
