@@ -111,7 +111,7 @@ describe('sharing a moment', () => {
     await junk.page.evaluate(() => { location.hash = '#lab=two-leaders&run=AgEF'; });
     const note = junk.plate.root.locator('.link-note');
     await note.waitFor();
-    assert.match(await note.textContent(), /could not be opened: the code .*copy the whole of it/);
+    assert.match(await note.textContent(), /could not be opened: the code .*copy all of it/);
     const own = await junk.plate.state();
     assert.notEqual(own.us, state.us, 'the lab stands as the lesson has it');
     await junk.page.evaluate((hash) => { location.hash = hash; }, new URL(address).hash);

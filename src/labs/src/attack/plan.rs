@@ -1,4 +1,4 @@
-//! What a reader can choose about an attack.
+//! The options that a reader can choose for an attack.
 
 use core::ops::Range;
 
@@ -9,10 +9,10 @@ use registry::Scenario;
 use serde::{Deserialize, Serialize};
 use sim::Action;
 
-/// The numbers of runs that the page offers.
+/// The attack sizes that the page offers.
 pub const RUN_COUNTS: [u32; 2] = [200, 2_000];
 
-/// Kinds of fault that readers switch together.
+/// Kinds of fault that readers switch on and off together.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum FaultGroup {
     Crashes,
@@ -25,19 +25,33 @@ pub enum FaultGroup {
 }
 
 impl FaultGroup {
-    /// Every group.
     pub const ALL: [Self; 7] =
         [Self::Crashes, Self::Cuts, Self::Pauses, Self::Messages, Self::Clocks, Self::Commands, Self::Disks];
 
-    /// Returns its word in a lesson's control.
+    /// Returns the group's name in lesson and lab files.
     pub const fn word(self) -> &'static str {
-        ["crashes", "cuts", "pauses", "messages", "clocks", "commands", "disks"][self as usize]
+        match self {
+            Self::Crashes => "crashes",
+            Self::Cuts => "cuts",
+            Self::Pauses => "pauses",
+            Self::Messages => "messages",
+            Self::Clocks => "clocks",
+            Self::Commands => "commands",
+            Self::Disks => "disks",
+        }
     }
 
-    /// Returns its name in the page.
+    /// Returns the name shown to readers.
     pub const fn label(self) -> &'static str {
-        ["crashes", "cuts", "pauses", "lost or late messages", "clock faults", "operator commands", "lost disks"]
-            [self as usize]
+        match self {
+            Self::Crashes => "crashes",
+            Self::Cuts => "cuts",
+            Self::Pauses => "pauses",
+            Self::Messages => "lost or late messages",
+            Self::Clocks => "clock faults",
+            Self::Commands => "operator commands",
+            Self::Disks => "lost disks",
+        }
     }
 
     const fn kinds(self) -> &'static [Kind] {
@@ -52,8 +66,8 @@ impl FaultGroup {
         }
     }
 
-    /// Returns the group of an action that isn't a repair; `None` for a client's request.
-    pub(super) const fn of(action: &Action<Op>) -> Option<Self> {
+    /// Returns `None` for a client's request.
+    pub(super) const fn from_action(action: &Action<Op>) -> Option<Self> {
         Some(match action {
             Action::Crash(_) | Action::CrashTorn { .. } | Action::Restart(_) => Self::Crashes,
             Action::Partition { .. } | Action::PartitionOneWay { .. } | Action::Isolate(_) => Self::Cuts,
@@ -69,20 +83,18 @@ impl FaultGroup {
     }
 }
 
-/// An attack. Runs are numbered by their seeds.
+/// The runs that an attack tries. A run's number is its seed.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Plan {
-    /// The first seed.
     pub first_seed: u32,
-    /// The number of runs.
     pub runs: u32,
-    /// The faults, besides which every run has random requests.
+    /// The faults to inject. Random client requests are always added.
     pub faults: Vec<FaultGroup>,
-    /// Whether the clients' history has to be linearizable, besides the lab's promises.
+    /// Whether the clients' history is checked too, in addition to the lab's promises.
     pub judges_clients: bool,
 }
 
-/// Everything but lost disks, which few protocols claim to survive.
+/// Injects every fault except lost disks, which few protocols claim to survive.
 impl Default for Plan {
     fn default() -> Self {
         let faults = FaultGroup::ALL.into_iter().filter(|group| *group != FaultGroup::Disks).collect();
@@ -91,7 +103,6 @@ impl Default for Plan {
 }
 
 impl Plan {
-    /// Returns the seeds.
     pub const fn seeds(&self) -> Range<u32> {
         self.first_seed..self.first_seed.saturating_add(self.runs)
     }
@@ -101,25 +112,24 @@ impl Plan {
             .filter(|kind| *kind == Kind::Request || self.faults.iter().any(|group| group.kinds().contains(kind)))
     }
 
-    pub(super) fn options(&self, target: &Scenario) -> Options {
-        let judge = Judge { consistency: self.judges_clients.then_some(Level::Linearizable), ..Judge::default() };
-        Options { mix: Mix::of(self.kinds()), until: target.until, judge, ..Options::default() }
+    pub(super) fn hunt_options(&self, scenario: &Scenario) -> Options {
+        let checker = Judge { consistency: self.judges_clients.then_some(Level::Linearizable), ..Judge::default() };
+        Options { mix: Mix::of(self.kinds()), until: scenario.until, judge: checker, ..Options::default() }
     }
 
-    /// Returns the flags with which `cutset hunt` tries the same runs.
+    /// Returns the flags that make `cutset hunt` try the same runs.
     pub fn hunt_flags(&self) -> String {
         let Range { start, end } = self.seeds();
         let kinds = self.kinds().map(Kind::word).collect::<Vec<_>>().join(",");
-        let judge = if self.judges_clients { " --consistency linearizable" } else { "" };
-        format!("--attack --seeds {start}..{end} --kinds {kinds}{judge}")
+        let consistency_flag = if self.judges_clients { " --consistency linearizable" } else { "" };
+        format!("--attack --seeds {start}..{end} --kinds {kinds}{consistency_flag}")
     }
 }
 
-/// An attack that a lesson's text starts, on its lab as the lesson has it.
+/// An attack started by a button in a lesson's text. It ignores the reader's changes to the lab.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Preset {
-    /// The attack.
     pub plan: Plan,
-    /// The settings that are changed first, each as its key and its value.
+    /// Settings to apply before the attack, as keys and values.
     pub settings: Vec<(String, String)>,
 }

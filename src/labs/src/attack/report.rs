@@ -1,128 +1,122 @@
-//! What an attack tells as it goes.
+//! The progress updates and results that an attack sends to the page.
 
+use model::scenario::Scheduled;
 use model::view::sequence::{Sequence, Warning};
 use registry::Scenario;
 use serde::{Deserialize, Serialize};
-use sim::{Action, Pick, ProcessId, Target, Targets, Time};
+use sim::{Action, Pick, ProcessId, Span, Target, Targets, Time};
 
-use super::FaultGroup;
+use super::plan::FaultGroup;
 
-/// A piece of news.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Report {
-    /// A run has been judged.
+    /// A run has been checked.
     Run(RunReport),
-    /// The failure that is being shrunk: at first as it was found, and then whenever it has become smaller.
+    /// The failing run during shrinking: first as it was found, and then each time it gets smaller.
     Smaller {
-        /// Its faults and requests.
         marks: Vec<Mark>,
-        /// Its code, at the moment of the violation.
+        /// The run code, which opens at the violation.
         code: String,
     },
-    /// Shrinking is over.
+    /// Shrinking has finished.
     Shrunk(Counterexample),
-    /// A run of a repair, step by step.
+    /// A repair's run, step by step.
     Replayed {
-        /// Its code.
         code: String,
-        /// Its steps.
         sequence: Sequence,
-        /// What went wrong in it, if anything did.
+        /// A description of the broken promise, if there is one.
         facts: Option<String>,
     },
-    /// The code of a repair's run that has just been judged, without the script.
+    /// The code of the repair run that was just checked, without the script's source.
     Schedule(String),
-    /// Likely mistakes in a repair's script. They add to those that have been reported.
+    /// Likely mistakes in a repair's script, in addition to those already reported.
     Warnings(Vec<Warning>),
-    /// The longest outage and the most requests among the runs that a script has survived.
-    Extent(sim::Span, u32),
-    /// A script has survived, and in its last run this collection on a disk grew to so many entries and never shrank.
+    /// The longest outage and the highest request count among the runs that a script survived.
+    Extent(Span, u32),
+    /// The name and final size of an on-disk collection that only ever grew in a surviving script's last run.
     Growth(String, u32),
-    /// A repair's script can't be compiled.
+    /// A repair's script doesn't compile.
     SyntaxError {
-        /// The line, from 1; 0 if none is to blame.
+        /// 1-based; 0 if the error has no position.
         line: u32,
-        /// The character in it, from 1; 0 if it isn't known.
+        /// 1-based, in characters; 0 if unknown.
         column: u32,
-        /// What is wrong.
         message: String,
     },
-    /// The script in a link, which hasn't been run.
+    /// The source of the script in a share link. It hasn't been run.
     LinkedScript(String),
-    /// Something else went wrong, as a clause.
+    /// The attack couldn't run. The reason is a clause.
     Failed(String),
-    /// There is no more to tell.
+    /// The last report of a job.
     Finished,
 }
 
-/// A judged run.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct RunReport {
-    /// Its number, from 1.
+    /// 1-based.
     pub number: u32,
-    /// How it went.
     pub outcome: Outcome,
-    /// Its faults and requests.
     pub marks: Vec<Mark>,
 }
 
-/// How a run went.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Outcome {
-    /// It kept every promise.
+    /// The run kept every promise.
     Survived,
-    /// It broke one.
+    /// The run broke a promise.
     Broken,
-    /// It couldn't be judged, for this reason. That doesn't count as surviving.
+    /// The run couldn't be checked, for this reason. That doesn't count as surviving.
     Undecided(String),
 }
 
-/// A fault or a request, as far as it is drawn.
+/// A fault or a request, reduced to the data needed to draw it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Mark {
-    /// Its time.
     pub at: Time,
-    /// Its kind; `None` for a client's request.
+    /// `None` for a client's request.
     pub group: Option<FaultGroup>,
-    /// The process that it names first, if it names one.
+    /// The first process that the action names, if any.
     pub process: Option<ProcessId>,
 }
 
 impl Mark {
-    /// Returns the marks of a scenario's script. Repairs have none.
-    pub(super) fn all_of(scenario: &Scenario) -> Vec<Self> {
-        let shown =
-            scenario.script.iter().filter(|it| it.action.does_harm() || matches!(it.action, Action::Request { .. }));
-        let mark = |scheduled: &model::scenario::Scheduled| {
-            let target = match scheduled.action.targets() {
-                Targets::Process(target) => Some(target),
-                Targets::Links(from, to) => from.or(to),
-                Targets::Sides(sides) => sides.iter().min_by_key(|side| side.len()).and_then(|side| side.first()),
-                Targets::Message(Pick::Fitting { from, to, .. }) => from.as_ref().or(to.as_ref()),
-                Targets::Message(Pick::Id(_)) => None,
-            };
-            let process = if let Some(Target::Process(id)) = target { Some(*id) } else { None };
-            Self { at: scheduled.at, group: FaultGroup::of(&scheduled.action), process }
+    /// Returns a mark for each fault and request. Actions that undo a fault get none.
+    pub(super) fn from_script(scenario: &Scenario) -> Vec<Self> {
+        scenario
+            .script
+            .iter()
+            .filter(|scheduled| scheduled.action.does_harm() || matches!(scheduled.action, Action::Request { .. }))
+            .map(Self::new)
+            .collect()
+    }
+
+    fn new(scheduled: &Scheduled) -> Self {
+        let target = match scheduled.action.targets() {
+            Targets::Process(target) => Some(target),
+            Targets::Links(from, to) => from.or(to),
+            Targets::Sides(sides) => sides.iter().min_by_key(|side| side.len()).and_then(|side| side.first()),
+            Targets::Message(Pick::Fitting { from, to, .. }) => from.as_ref().or(to.as_ref()),
+            Targets::Message(Pick::Id(_)) => None,
         };
-        shown.map(mark).collect()
+        let process = if let Some(Target::Process(id)) = target { Some(*id) } else { None };
+        Self { at: scheduled.at, group: FaultGroup::from_action(&scheduled.action), process }
     }
 }
 
-/// The smallest run that was found to break a promise.
+/// The smallest run found that breaks a promise.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Counterexample {
-    /// The number of the run that it was shrunk from.
+    /// The run that this one was shrunk from.
     pub number: u32,
-    /// Its code, at the moment of the violation.
+    /// The run code, which opens at the violation.
     pub code: String,
-    /// The promise's name.
+    /// The broken promise's name.
     pub promise: String,
-    /// The violated invariant that the lab's caption names at that moment, if any.
+    /// The violated invariant that the lab's headline names at that time, if any.
     pub invariant: Option<String>,
-    /// What went wrong, as a clause.
+    /// A clause that describes the violation.
     pub facts: String,
-    /// Its faults and requests.
     pub marks: Vec<Mark>,
-    /// Its actions in words, repairs included.
+    /// A description of each action, including those that undo faults.
     pub actions: Vec<String>,
 }

@@ -1,26 +1,46 @@
-//! The runs of an attack on a script: the traps, and then random faults, searches and long outages in turn.
+//! Generates the runs of an attack on a script: first the traps, then a mix of random faults, searched schedules and
+//! long outages.
 
-use check::hunt::{Broken, Judge, Options, Verdict, stage};
+use check::hunt::{Judge, Options, Verdict, stage};
 use model::scenario::Scheduled;
 use registry::Scenario;
 use registry::scripts::schedules::{Faults, Outage, Target};
 use registry::scripts::{HandlerCache, NO_ERRORS};
+use serde::{Deserialize, Serialize};
 
-use super::{Schedules, with_source, with_time_to_answer};
-use crate::attack::{FaultGroup, Plan};
+use super::scenarios::{decode_with_source, with_time_to_answer};
+use crate::attack::plan::{FaultGroup, Plan};
 
-/// The first run that can be an outage. They are slow and make long stories, so other runs come first.
-const OUTAGES_FROM: u32 = 60;
-/// The divisor that makes an outage a run of the ordinary size, without a burst and with one.
-const FIRST_DIVISORS: [u64; 2] = [256, 32];
-/// The most that the run of an outage is meant to cost, as [`HandlerCache::cost`] counts.
-const OUTAGE_COST: u64 = 1_500_000;
-/// The most that one search may cost, for each pair of nodes.
-const SEARCH_COST: u64 = 12_000;
+/// Outages are slow to run and long to read, so other runs come first.
+const FIRST_OUTAGE_RUN: u32 = 60;
+/// The divisor that scales a full outage down to a run of ordinary size.
+const INITIAL_DIVISOR: u64 = 256;
+/// The same, for an outage with a burst of requests.
+const INITIAL_BURST_DIVISOR: u64 = 32;
+/// The intended limit for one outage run, in units of [`HandlerCache::cost`].
+const OUTAGE_BUDGET: u64 = 1_500_000;
+/// The limit for one search, per pair of nodes and in the same units.
+const SEARCH_BUDGET: u64 = 12_000;
 
-pub(super) struct Runs<'a> {
-    /// A run without actions.
-    empty: Scenario,
+/// A repair's runs, as run codes. They contain no source, because each job supplies that.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Schedules {
+    /// A run without faults, which shows what the script does.
+    pub example: String,
+    /// Runs that expose the planted bug or a tempting wrong fix.
+    pub traps: Vec<String>,
+    /// The faults to inject in generated runs.
+    pub faults: Vec<FaultGroup>,
+}
+
+pub(super) struct CheckedRun {
+    pub(super) scenario: Scenario,
+    pub(super) verdict: Verdict,
+}
+
+pub(super) struct RunGenerator<'a> {
+    /// The example without its actions.
+    base: Scenario,
     traps: Vec<Scenario>,
     options: Options,
     target: Target,
@@ -29,17 +49,18 @@ pub(super) struct Runs<'a> {
     cache: &'a HandlerCache,
 }
 
-impl<'a> Runs<'a> {
+impl<'a> RunGenerator<'a> {
     pub(super) fn new(schedules: &Schedules, source: &str, cache: &'a HandlerCache) -> Result<Self, String> {
-        let empty = Scenario { script: Vec::new(), ..with_source(&schedules.example, source)? };
-        let has = |group| schedules.faults.contains(&group);
-        let delays = has(FaultGroup::Messages);
-        let faults = Faults { crashes: has(FaultGroup::Crashes), losses: delays || has(FaultGroup::Cuts), delays };
-        let target = Target::new(&empty, empty.protocol.script_config().ok_or("its nodes run no script")?, faults);
+        let base = Scenario { script: Vec::new(), ..decode_with_source(&schedules.example, source)? };
+        let injects = |group| schedules.faults.contains(&group);
+        let delays = injects(FaultGroup::Messages);
+        let faults =
+            Faults { crashes: injects(FaultGroup::Crashes), losses: delays || injects(FaultGroup::Cuts), delays };
+        let target = Target::new(&base, base.protocol.script_config().ok_or("its nodes run no script")?, faults);
         Ok(Self {
-            traps: schedules.traps.iter().map(|code| with_source(code, source)).collect::<Result<_, _>>()?,
-            options: Plan { faults: schedules.faults.clone(), ..Plan::default() }.options(&empty),
-            empty,
+            traps: schedules.traps.iter().map(|code| decode_with_source(code, source)).collect::<Result<_, _>>()?,
+            options: Plan { faults: schedules.faults.clone(), ..Plan::default() }.hunt_options(&base),
+            base,
             outages: target.outages(),
             target,
             can_search: faults.losses,
@@ -51,58 +72,64 @@ impl<'a> Runs<'a> {
         self.traps.len() as u32
     }
 
-    /// Stages and judges the next run. Unless it `is_thorough`, a search takes its first trial, and there are no outages.
-    pub(super) fn judge(&mut self, number: u32, is_thorough: bool) -> Result<(Scenario, Verdict), String> {
+    /// Generates and checks the next run. Unless `is_thorough`, searches stop after one trial and outages are skipped.
+    pub(super) fn check_run(&mut self, number: u32, is_thorough: bool) -> Result<CheckedRun, String> {
         if let Some(trap) = self.traps.get(number as usize - 1) {
-            return judged(trap.clone());
+            return check(trap.clone());
         }
         if number % 2 == 1 && self.can_search {
-            let pairs = self.empty.nodes.len().min(3).pow(2) as u64;
-            let cost_max = self.cache.cost() + SEARCH_COST * pairs;
+            let pair_count = self.base.nodes.len().min(3).pow(2) as u64;
+            let cost_max = self.cache.cost() + SEARCH_BUDGET * pair_count;
             let script = self.target.search(number.into(), &mut || is_thorough && self.cache.cost() < cost_max);
-            return judged(self.with_script(number, script));
+            return check(self.with_script(number, script));
         }
-        match self.outages.pop_if(|_| is_thorough && number >= OUTAGES_FROM) {
-            Some(outage) => self.judge_outage(number, outage),
-            None => judged(stage(&self.empty, number.into(), &self.options)),
+        match self.outages.pop_if(|_| is_thorough && number >= FIRST_OUTAGE_RUN) {
+            Some(outage) => self.check_outage(number, outage),
+            None => check(stage(&self.base, number.into(), &self.options)),
         }
     }
 
-    /// Doubles the outage until the script fails or gets slow. Its limits are meant for runs of the ordinary size, so
-    /// a longer run that exceeds one doesn't count.
-    fn judge_outage(&self, number: u32, outage: Outage) -> Result<(Scenario, Verdict), String> {
-        let run = |divisor| {
+    /// Doubles the outage until the script fails or gets slow. A script's limits are meant for runs of ordinary size,
+    /// so exceeding one in a longer run doesn't count as a failure.
+    fn check_outage(&self, number: u32, outage: Outage) -> Result<CheckedRun, String> {
+        let check_with_cost = |divisor| -> Result<(CheckedRun, u64), String> {
             let cost_before = self.cache.cost();
-            let judged = judged(self.with_script(number, self.target.outage(outage, divisor)));
-            judged.map(|judged| (judged, 1 + self.cache.cost() - cost_before))
+            let run = check(self.with_script(number, self.target.outage(outage, divisor)))?;
+            Ok((run, 1 + self.cache.cost() - cost_before))
         };
-        let mut divisor = FIRST_DIVISORS[usize::from(outage.has_burst)];
-        let (mut longest, mut last_cost) = run(divisor)?;
-        let mut next_cost = last_cost;
-        while divisor > 1 && longest.1.broken.is_none() && next_cost <= OUTAGE_COST {
+        let mut divisor = if outage.has_burst { INITIAL_BURST_DIVISOR } else { INITIAL_DIVISOR };
+        let (mut longest, mut previous_cost) = check_with_cost(divisor)?;
+        let mut predicted_cost = previous_cost;
+        while divisor > 1 && longest.verdict.broken.is_none() && predicted_cost <= OUTAGE_BUDGET {
             divisor /= 2;
-            let ((staged, verdict), cost) = run(divisor)?;
-            // A state that grows makes each handler slower, so the cost can more than double.
-            (next_cost, last_cost) = (cost * cost / last_cost, cost);
-            if !outage.has_burst && next_cost > 3 * cost {
-                // The bursts already try a large state.
-                next_cost *= 8;
+            let (run, cost) = check_with_cost(divisor)?;
+            // A growing state makes each handler slower, so the cost can more than double.
+            predicted_cost = cost * cost / previous_cost;
+            previous_cost = cost;
+            if !outage.has_burst && predicted_cost > 3 * cost {
+                // Stop sooner, because the bursts already test a large state.
+                predicted_cost *= 8;
             }
-            let is_at_limit = |it: &Broken| it.promise == NO_ERRORS && self.target.exceeds_capacity(&staged, it.at);
-            if verdict.broken.as_ref().map_or(verdict.stopped.is_some(), is_at_limit) {
+            let has_hit_limit = match &run.verdict.broken {
+                Some(violation) => {
+                    violation.promise == NO_ERRORS && self.target.exceeds_capacity(&run.scenario, violation.at)
+                }
+                None => run.verdict.stopped.is_some(),
+            };
+            if has_hit_limit {
                 break;
             }
-            longest = (staged, verdict);
+            longest = run;
         }
         Ok(longest)
     }
 
     fn with_script(&self, number: u32, script: Vec<Scheduled>) -> Scenario {
-        with_time_to_answer(Scenario { seed: number.into(), script, ..self.empty.clone() })
+        with_time_to_answer(Scenario { seed: number.into(), script, ..self.base.clone() })
     }
 }
 
-fn judged(staged: Scenario) -> Result<(Scenario, Verdict), String> {
-    let verdict = Judge::default().judge(&staged).map_err(|invalid| invalid.to_string())?;
-    Ok((staged, verdict))
+fn check(scenario: Scenario) -> Result<CheckedRun, String> {
+    let verdict = Judge::default().judge(&scenario).map_err(|error| error.to_string())?;
+    Ok(CheckedRun { scenario, verdict })
 }

@@ -1,7 +1,7 @@
-//! Version 1 of the format: a scenario as it was when there were few settings, in the order of its bytes.
+//! Version 1 of the format, which supported only Raft. The field order here is the order of the bytes.
 //!
-//! Only what has changed since has its old shape here. Actions, operations and predicates have gained variants at
-//! the end and nothing else, so today's types read them; the golden codes in `tests/golden` watch over that.
+//! Only types whose layout has changed are repeated here. Actions, operations and predicates have only gained variants
+//! at the end, so the current types decode them. The codes in `src/course/tests/golden` guard that.
 
 use model::scenario::{ClientConfig, Scheduled};
 use protocol_raft::RaftConfig;
@@ -78,8 +78,12 @@ impl From<Raft> for RaftConfig {
             half_counts_as_quorum: old.rules.quorum_of_half,
             ..protocol_raft::BrokenRaftRules::default()
         };
-        let (election_timeout_range, heartbeat_interval) = (old.election_timeout, old.heartbeat);
-        Self { election_timeout_range, heartbeat_interval, broken_rules, ..Self::default() }
+        Self {
+            election_timeout_range: old.election_timeout,
+            heartbeat_interval: old.heartbeat,
+            broken_rules,
+            ..Self::default()
+        }
     }
 }
 

@@ -1,0 +1,97 @@
+//! Checks a script against one run after another, and picks the failure to show.
+
+use check::hunt::judge::ANSWERS;
+use registry::Scenario;
+use registry::scripts::{HandlerCache, NO_ERRORS};
+use sim::Span;
+
+use super::replay::{check_and_record, shrink_and_replay};
+use super::runs::{CheckedRun, RunGenerator};
+use super::scenarios::encode_without_source;
+use crate::attack::report::{Mark, Outcome, Report, RunReport};
+
+/// The budget for the remaining runs once a failure has been shown, in units of [`HandlerCache::cost`].
+const BUDGET_AFTER_FAILURE: u64 = 10_000_000;
+
+struct Failure {
+    /// The lowest rank is the easiest to follow. Runtime errors come first, then wrong answers, then missing ones;
+    /// within each, shorter schedules come first.
+    rank: (bool, bool, usize),
+    run_number: u32,
+    scenario: Scenario,
+}
+
+/// Reports up to `run_count` runs, and replays one failure: the clearest among the traps, or else the first after them.
+pub(super) fn run(
+    run_count: u32,
+    mut generator: RunGenerator<'_>,
+    cache: &HandlerCache,
+    report: &mut dyn FnMut(Report),
+) -> Result<(), String> {
+    let mut failures = Vec::new();
+    // Set once a failure has been shown.
+    let mut cost_max = None;
+    let mut last_survived = None;
+    let mut coverage = Coverage { longest_outage: Span::ZERO, most_requests: 0 };
+
+    for number in 1..=run_count {
+        let needs_failure = cost_max.is_none();
+        let CheckedRun { scenario, verdict } = generator.check_run(number, needs_failure)?;
+        let outcome = match (&verdict.broken, verdict.stopped) {
+            (Some(_), _) => Outcome::Broken,
+            (None, Some(stop)) => {
+                Outcome::Undecided(format!("the script causes a flood of timers or messages, and {}", stop.why))
+            }
+            (None, None) => Outcome::Survived,
+        };
+        let marks = Mark::from_script(&scenario);
+        coverage.add(&scenario, &marks);
+        report(Report::Run(RunReport { number, outcome: outcome.clone(), marks }));
+        report(Report::Schedule(encode_without_source(&scenario)));
+
+        let mut is_last = number == run_count || matches!(outcome, Outcome::Undecided(_));
+        if needs_failure && let Some(violation) = verdict.broken {
+            let is_runtime_error = violation.promise == NO_ERRORS;
+            // A runtime error would recur in most runs, and can be slow to reach.
+            is_last |= is_runtime_error;
+            let rank = (!is_runtime_error, violation.promise == ANSWERS, scenario.script.len());
+            failures.push(Failure { rank, run_number: number, scenario: scenario.clone() });
+        }
+        if (is_last || number >= generator.trap_count())
+            && let Some(failure) = failures.drain(..).min_by_key(|failure| failure.rank)
+        {
+            shrink_and_replay(failure.run_number, &failure.scenario, cache, report)?;
+            cost_max = Some(cache.cost() + BUDGET_AFTER_FAILURE);
+        }
+
+        last_survived = (outcome == Outcome::Survived && cost_max.is_none()).then_some(scenario);
+        if is_last || cost_max.is_some_and(|max| cache.cost() > max) {
+            break;
+        }
+    }
+
+    if let Some(scenario) = last_survived {
+        report(Report::Extent(coverage.longest_outage, coverage.most_requests));
+        let (_, sequence) = check_and_record(&scenario)?;
+        report(Report::Warnings(sequence.warnings));
+        if let Some((field, entry_count)) = sequence.growing_field {
+            report(Report::Growth(field, entry_count));
+        }
+    }
+    Ok(())
+}
+
+/// The extremes among the runs so far. They show the reader the limits of a passing result.
+struct Coverage {
+    longest_outage: Span,
+    most_requests: u32,
+}
+
+impl Coverage {
+    fn add(&mut self, scenario: &Scenario, marks: &[Mark]) {
+        let request_count = marks.iter().filter(|mark| mark.group.is_none()).count();
+        self.most_requests = self.most_requests.max(request_count as u32);
+        let gaps = scenario.script.windows(2).map(|pair| pair[1].at.since(pair[0].at));
+        self.longest_outage = gaps.fold(self.longest_outage, Span::max);
+    }
+}

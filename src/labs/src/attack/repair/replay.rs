@@ -1,0 +1,57 @@
+//! Replays one run of a repair, and reports its steps for the page's sequence diagram.
+
+use check::hunt::{Broken, Judge};
+use model::view::sequence::Sequence;
+use registry::Scenario;
+use registry::scripts::HandlerCache;
+use sim::Time;
+
+use super::scenarios::with_time_to_answer;
+use crate::attack::report::Report;
+use crate::attack::shrink::{describe_counterexample, shrink_and_report};
+use crate::encoding::encode_run;
+
+/// In units of [`HandlerCache::cost`].
+const SHRINK_BUDGET: u64 = 5_000_000;
+
+pub(super) fn replay(scenario: &Scenario, report: &mut dyn FnMut(Report)) -> Result<(), String> {
+    let (violation, mut sequence) = check_and_record(scenario)?;
+    report(Report::Warnings(core::mem::take(&mut sequence.warnings)));
+    let last_step_at = sequence.steps.last().map_or(Time::ZERO, |step| step.at);
+    let code = encode_run(scenario, last_step_at);
+    report(Report::Replayed { code, sequence, facts: violation.map(|violation| violation.facts) });
+    Ok(())
+}
+
+/// Like [`replay`], but a failing run is shrunk first.
+pub(super) fn shrink_and_replay(
+    run_number: u32,
+    scenario: &Scenario,
+    cache: &HandlerCache,
+    report: &mut dyn FnMut(Report),
+) -> Result<(), String> {
+    let Some(violation) = find_violation(scenario)? else { return replay(scenario, report) };
+    let cost_max = cache.cost() + SHRINK_BUDGET;
+    let check_within_budget = |candidate: &Scenario| {
+        if cache.cost() > cost_max {
+            return None;
+        }
+        find_violation(&with_time_to_answer(candidate.clone())).ok()?
+    };
+    let (shrunk, violation) = shrink_and_report(&check_within_budget, scenario, violation, report);
+    report(Report::Shrunk(describe_counterexample(run_number, &shrunk, violation, None)));
+    replay(&with_time_to_answer(shrunk), report)
+}
+
+/// Returns the run's violation, if any, and its steps up to that point.
+pub(super) fn check_and_record(scenario: &Scenario) -> Result<(Option<Broken>, Sequence), String> {
+    let violation = find_violation(scenario)?;
+    let mut run = scenario.start().map_err(|error| error.to_string())?;
+    run.seek(violation.as_ref().map_or(scenario.until, |violation| violation.at));
+    Ok((violation, run.sequence().unwrap_or_default()))
+}
+
+pub(super) fn find_violation(scenario: &Scenario) -> Result<Option<Broken>, String> {
+    let verdict = Judge::default().judge(scenario).map_err(|error| error.to_string())?;
+    Ok(verdict.broken)
+}

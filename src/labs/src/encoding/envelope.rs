@@ -1,0 +1,69 @@
+//! The framing around a code's payload.
+//!
+//! ```text
+//! base64url( version: u8 | kind: u8 | payload | checksum: u32, little-endian )
+//! ```
+//!
+//! The *body* is everything between the version and the checksum. In version 1 it has no kind byte.
+
+use base64::Engine as _;
+use base64::engine::general_purpose::URL_SAFE_NO_PAD;
+use serde::Serialize;
+
+use super::error::BadCode;
+use super::{CODE_CHARS_MAX, VERSION};
+
+pub(super) const CHECKSUM_BYTES: usize = 4;
+
+/// The type of the payload.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum Kind {
+    Lab = 0,
+    Run = 1,
+    Action = 2,
+    LessonText = 3,
+}
+
+pub(super) fn encode<T: Serialize>(kind: Kind, payload: &T) -> String {
+    let header = vec![VERSION, kind as u8];
+    let mut bytes = postcard::to_extend(payload, header).expect("plain data always serializes");
+    let trailer = checksum(&bytes).to_le_bytes();
+    bytes.extend(trailer);
+    URL_SAFE_NO_PAD.encode(&bytes)
+}
+
+pub(super) fn decode_base64(code: &str) -> Result<Vec<u8>, BadCode> {
+    if code.len() > CODE_CHARS_MAX {
+        return Err(BadCode::TooLong);
+    }
+    URL_SAFE_NO_PAD.decode(code.as_bytes()).map_err(|_| BadCode::Malformed)
+}
+
+/// Checks the version and the checksum, and returns the version and the body.
+pub(super) fn verify(bytes: &[u8]) -> Result<(u8, &[u8]), BadCode> {
+    let (content, trailer) = bytes.split_last_chunk::<CHECKSUM_BYTES>().ok_or(BadCode::Malformed)?;
+    let (&version, body) = content.split_first().ok_or(BadCode::Malformed)?;
+    if !(1..=VERSION).contains(&version) {
+        return Err(BadCode::UnsupportedVersion(version));
+    }
+    if checksum(content) != u32::from_le_bytes(*trailer) {
+        return Err(BadCode::ChecksumMismatch);
+    }
+    Ok((version, body))
+}
+
+/// Checks the body's kind byte, and returns the payload after it.
+pub(super) fn strip_kind(expected: Kind, body: &[u8]) -> Result<&[u8], BadCode> {
+    match body.split_first() {
+        Some((&kind, payload)) if kind == expected as u8 => Ok(payload),
+        Some((&kind, _)) if kind <= Kind::LessonText as u8 => Err(BadCode::WrongKind),
+        _ => Err(BadCode::InvalidContent),
+    }
+}
+
+/// 32-bit FNV-1a. It detects accidental damage, not tampering.
+pub(super) fn checksum(bytes: &[u8]) -> u32 {
+    const OFFSET_BASIS: u32 = 0x811c_9dc5;
+    const PRIME: u32 = 0x0100_0193;
+    bytes.iter().fold(OFFSET_BASIS, |hash, &byte| (hash ^ u32::from(byte)).wrapping_mul(PRIME))
+}

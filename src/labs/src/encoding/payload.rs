@@ -1,0 +1,82 @@
+//! Parses a code's postcard payload.
+//!
+//! Labs and scenarios are parsed field by field, because a protocol's settings depend on the version, and their decoder
+//! is in that protocol's WASM chunk. `take_*` functions parse a prefix; `read_*` functions must consume all the bytes.
+
+use registry::Scenario;
+use registry::chunks::{DecodedConfig, decode_config, decode_old_config};
+use serde::de::DeserializeOwned;
+
+use super::error::BadCode;
+use super::v1;
+use crate::lab::{Challenge, Lab};
+
+/// A parsed value and the remaining bytes.
+type ParseResult<'a, T> = Result<(T, &'a [u8]), BadCode>;
+
+/// The only part of parsing a lab that differs between versions.
+type ScenarioParser = fn(&[u8]) -> ParseResult<'_, Scenario>;
+
+pub(super) fn read_lab(bytes: &[u8], take_scenario: ScenarioParser) -> Result<Lab, BadCode> {
+    let (lab, rest) = take_lab_without_challenge(bytes, take_scenario)?;
+    Ok(Lab { challenge: read_challenge(rest)?, ..lab })
+}
+
+pub(super) fn take_lab_without_challenge(bytes: &[u8], take_scenario: ScenarioParser) -> ParseResult<'_, Lab> {
+    let ((id, title, number, caption), rest) = take(bytes)?;
+    let (scenario, rest) = take_scenario(rest)?;
+    let ((poster, size, panels, controls, slowdown), rest) = take(rest)?;
+    let lab =
+        Lab { id, title, number, caption, scenario, poster, size, panels, controls, slowed: slowdown, challenge: None };
+    Ok((lab, rest))
+}
+
+/// Parses the end of a lab: the optional challenge, followed by the challenge's settings if it has any.
+pub(super) fn read_challenge(bytes: &[u8]) -> Result<Option<Challenge>, BadCode> {
+    match take(bytes)? {
+        (challenge, []) => Ok(challenge),
+        (Some(challenge), rest) => match take::<Vec<(String, String)>>(rest)? {
+            (settings, []) if !settings.is_empty() => Ok(Some(Challenge { settings, ..challenge })),
+            _ => Err(BadCode::InvalidContent),
+        },
+        (None, _) => Err(BadCode::InvalidContent),
+    }
+}
+
+/// Returns the parser for version 2 or later. Leaving out version 1 keeps its decoder out of the page's WASM.
+pub(super) fn scenario_parser(version: u8) -> ScenarioParser {
+    match version {
+        2 => |bytes| finish_scenario(decode_old_config(2, bytes)),
+        3 => |bytes| finish_scenario(decode_old_config(3, bytes)),
+        _ => take_scenario,
+    }
+}
+
+/// Parses a scenario in the current version.
+pub(super) fn take_scenario(bytes: &[u8]) -> ParseResult<'_, Scenario> {
+    finish_scenario(decode_config(bytes))
+}
+
+pub(super) fn take_v1_scenario(bytes: &[u8]) -> ParseResult<'_, Scenario> {
+    let (scenario, rest) = take::<v1::Scenario>(bytes)?;
+    Ok((scenario.into(), rest))
+}
+
+/// Parses the fields that follow the protocol's settings.
+fn finish_scenario(config: Option<DecodedConfig<'_>>) -> ParseResult<'_, Scenario> {
+    let (protocol, rest) = config.ok_or(BadCode::InvalidContent)?;
+    let ((nodes, clients, seed, network, script, until), rest) = take(rest)?;
+    Ok((Scenario { protocol, nodes, clients, seed, network, script, until }, rest))
+}
+
+pub(super) fn read_exactly<T: DeserializeOwned>(bytes: &[u8]) -> Result<T, BadCode> {
+    match take(bytes)? {
+        (value, []) => Ok(value),
+        _ => Err(BadCode::InvalidContent),
+    }
+}
+
+/// A false length prefix does no harm here, because serde preallocates at most 1 MiB for a collection.
+fn take<T: DeserializeOwned>(bytes: &[u8]) -> ParseResult<'_, T> {
+    postcard::take_from_bytes(bytes).map_err(|_| BadCode::InvalidContent)
+}

@@ -1,0 +1,104 @@
+//! The parts of a lab that belong to its lesson's story: the sentences below the picture, the stake and the promise.
+
+mod drawing;
+mod stake;
+
+use model::view::{EventView, View};
+use registry::Run;
+use serde::{Deserialize, Serialize};
+use sim::Time;
+
+pub use drawing::Drawing;
+pub use stake::{Holdings, Ledger, People, Shelf, Stake, Tally, Thing};
+
+pub const SAID_MAX: usize = 90;
+
+/// A lesson's text for a lab. It is separate from the [`Lab`](crate::Lab), so it doesn't affect the lab's code.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct LessonText {
+    /// The narration of the lesson's unmodified run, sorted by time.
+    pub says: Vec<Said>,
+    pub stake: Stake,
+    pub attack: Attack,
+    /// The time at which the run answers the first question about it. Until then, the picture hides theoretical curves.
+    pub answered: Option<Time>,
+}
+
+impl LessonText {
+    /// Returns the sentence to show at `now`, or `None` before the first one.
+    pub fn said_at(&self, now: Time) -> Option<&Said> {
+        self.says.iter().take_while(|sentence| sentence.at <= now).last()
+    }
+}
+
+/// The property that a lab's *Attack it* button tries to break.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub enum Attack {
+    /// The protocol's invariants.
+    #[default]
+    Invariants,
+    /// An encoded [`DeclaredPromise`](crate::attack::DeclaredPromise). Decoding it late keeps the decoder out of the
+    /// first WASM chunk.
+    Promise(String),
+    /// The lab has no such button.
+    Off,
+}
+
+impl Attack {
+    /// Whether a lab with this view shows the button.
+    pub fn is_offered(&self, view: &View) -> bool {
+        match self {
+            Self::Invariants => !view.invariants.is_empty(),
+            Self::Promise(_) => true,
+            Self::Off => false,
+        }
+    }
+}
+
+/// A sentence that is shown from `at` until the next one starts.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Said {
+    pub at: Time,
+    /// Plain text, in which `*A*` marks a node's name.
+    pub text: String,
+    /// Words that identify the event to explain when the reader presses *Why?*; empty for no button.
+    pub why: String,
+    /// The time of that event, if the words are not enough to find it.
+    pub why_at: Option<Time>,
+    /// Phrases that must appear among the event's causes. Only `cutset claims` reads them, so they aren't encoded.
+    #[serde(skip)]
+    pub because: Vec<String>,
+}
+
+impl Said {
+    /// Finds the event that matches `why`: the last one up to `self.at`, or else the first one from there to `until`.
+    ///
+    /// There are too many messages and timers to search, so those are found only with `why_at`.
+    pub fn event(&self, run: &Run, until: Time) -> Option<EventView> {
+        if self.why.is_empty() {
+            return None;
+        }
+        let is_match = |event: &EventView| model::words::has_words(&event.text, &self.why);
+        if let Some(at) = self.why_at {
+            return run.events(at, until.min(at)).into_iter().find(is_match);
+        }
+        let earlier_event = run.notable_events(Time::ZERO, self.at).into_iter().rfind(is_match);
+        earlier_event.or_else(|| run.notable_events(self.at, until).into_iter().find(is_match))
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_sentence_is_shown_until_the_next_one_starts() {
+        let sentence = |at, text: &str| Said { at: Time(at), text: text.to_owned(), ..Said::default() };
+        let lesson_text = LessonText { says: vec![sentence(10, "one"), sentence(20, "two")], ..LessonText::default() };
+        let text_at = |at| lesson_text.said_at(Time(at)).map(|sentence| &*sentence.text);
+        assert_eq!(
+            [text_at(9), text_at(10), text_at(19), text_at(20), text_at(99)],
+            [None, Some("one"), Some("one"), Some("two"), Some("two")]
+        );
+    }
+}
