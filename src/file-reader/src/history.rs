@@ -1,120 +1,131 @@
-//! A history, read and judged as `cutset check --consistency strongest` does it, within the limits of a page.
+//! Reads and checks a history like `cutset check --consistency strongest`, with limits that suit a browser.
 
 use std::fmt::Display;
 use std::io::{self, Read};
 
 use check::history::{Level, Limits, ModelKind, Options, Recorder, Verdict};
 use check::transactions;
+use history_formats::transactions::report as transaction_report;
 use history_formats::{First, Pairs, Reading, Recorded, first, report};
+use labs::file_reader_report::FileReport;
 
-use crate::shown;
-use labs::file_report::FileReport;
+use crate::summary;
 
-/// A fifth of the command's steps, and memory that a phone has to spare.
+/// A fifth of the command line's steps, and no more memory than a phone can spare.
 const LIMITS: Limits = Limits { steps: 10_000_000, bytes: 256 << 20 };
-/// The most text that a packed file may hold, in bytes. The page limits the file itself.
-const TEXT_MAX: u64 = 64 << 20;
+/// The limit after decompression. The page limits the size of the file itself.
+const UNPACKED_BYTES_MAX: u64 = 64 << 20;
 
-/// The command's options, as the reader has typed them.
+/// The options of `cutset check`, as entered in the page. An empty string means that the option isn't set.
 #[derive(Clone, Copy, Debug, Default)]
-pub struct Given<'a> {
-    /// `--initial`, one on each line.
+pub struct CheckOptions<'a> {
+    /// `--initial`, one value per line.
     pub initial: &'a str,
-    /// `--model`, or nothing.
+    /// `--model`.
     pub model: &'a str,
-    /// `--pairs`, or nothing.
+    /// `--pairs`.
     pub pairs: &'a str,
 }
 
-/// What a history comes to. How far the work is goes to `tell`.
-pub(crate) fn judge(name: &str, bytes: &[u8], given: Given<'_>, tell: &dyn Fn(FileReport)) -> FileReport {
-    let file = File { name, tell };
-    file.judge(bytes, given).unwrap_or_else(|problem| FileReport::Unreadable { problems: vec![problem] })
+/// Returns the final report. Earlier ones go to `on_progress`.
+pub(crate) fn read_and_check(
+    name: &str,
+    bytes: &[u8],
+    options: CheckOptions<'_>,
+    on_progress: &dyn Fn(FileReport),
+) -> FileReport {
+    let file = HistoryFile { name, on_progress };
+    file.read_and_check(bytes, options).unwrap_or_else(|error| FileReport::Unreadable { problems: vec![error] })
 }
 
-struct File<'a> {
+struct HistoryFile<'a> {
     name: &'a str,
-    tell: &'a dyn Fn(FileReport),
+    on_progress: &'a dyn Fn(FileReport),
 }
 
-impl File<'_> {
-    fn judge(&self, bytes: &[u8], given: Given<'_>) -> Result<FileReport, String> {
-        let initial = given.initial.lines().map(str::trim).filter(|line| !line.is_empty()).map(str::parse);
-        let initial: Vec<First> = initial.collect::<Result<_, _>>().map_err(|why| format!("`--initial`: {why}"))?;
-        let kind = ModelKind::ALL.into_iter().find(|kind| kind.word() == given.model);
-        let pairs: Option<Pairs> = given.pairs.parse().ok();
-        let text = history_formats::text(Counted { bytes, read: 0, tell: self.tell }).map_err(|why| self.wrong(why))?;
-        let mut text = text.take(TEXT_MAX + 1);
+impl HistoryFile<'_> {
+    fn read_and_check(&self, bytes: &[u8], options: CheckOptions<'_>) -> Result<FileReport, String> {
+        let initial = options.initial.lines().map(str::trim).filter(|line| !line.is_empty()).map(str::parse);
+        let initial: Vec<First> = initial.collect::<Result<_, _>>().map_err(|error| format!("`--initial`: {error}"))?;
+        let kind = ModelKind::ALL.into_iter().find(|kind| kind.word() == options.model);
+        let pairs: Option<Pairs> = options.pairs.parse().ok();
+
+        let reader = ProgressReader { bytes, bytes_read: 0, on_progress: self.on_progress };
+        let text = history_formats::text(reader).map_err(|error| self.format_error(error))?;
+        let mut text = text.take(UNPACKED_BYTES_MAX + 1);
         let recorded = history_formats::read(&mut text, Reading { pairs, is_exact: false });
         if text.limit() == 0 {
-            return Ok(FileReport::TooLong { why: format!("It unpacks to more than {} MiB.", TEXT_MAX >> 20) });
+            return Ok(FileReport::TooLong {
+                why: format!("It unpacks to more than {} MiB.", UNPACKED_BYTES_MAX >> 20),
+            });
         }
-        match recorded.map_err(|why| self.wrong(why))? {
-            Recorded::Operations(recorder, assumed) => self.operations(recorder, assumed, &initial, kind),
+        match recorded.map_err(|error| self.format_error(error))? {
+            Recorded::Operations(recorder, assumptions) => self.check_operations(recorder, assumptions, &initial, kind),
             Recorded::Transactions(_) if kind.is_some() || pairs.is_some() => {
-                Err(self.wrong("has transactions, and `--model` and `--pairs` are for single operations"))
+                Err(self.format_error("has transactions, but `--model` and `--pairs` only apply to single operations"))
             }
-            Recorded::Transactions(recorder) => self.transactions(recorder, &initial),
+            Recorded::Transactions(recorder) => self.check_transactions(recorder, &initial),
         }
     }
 
-    fn operations(
+    fn check_operations(
         &self,
         recorder: Recorder,
         mut notes: Vec<String>,
         initial: &[First],
         kind: Option<ModelKind>,
     ) -> Result<FileReport, String> {
-        let (history, remarks) = first::history(recorder, initial, Reading::default()).map_err(|problem| problem.0)?;
-        notes.extend(remarks);
-        (self.tell)(FileReport::Judging { size: report::size(&history) });
+        let (history, initial_value_notes) =
+            first::history(recorder, initial, Reading::default()).map_err(|error| error.0)?;
+        notes.extend(initial_value_notes);
+        (self.on_progress)(FileReport::Judging { size: report::size(&history) });
         let options = Options { kind, limits: LIMITS, threads: 1 };
-        let judge = |levels| check::history::judge(&history, levels, options).map_err(|misfit| self.wrong(misfit));
-        let mut report = judge(&[Level::Linearizable])?;
+        let check_levels =
+            |levels| check::history::judge(&history, levels, options).map_err(|error| self.format_error(error));
+        let mut report = check_levels(&[Level::Linearizable])?;
         notes.extend(first::hint(&history, &report));
-        let mut judged = shown::operations(&history, &report, notes);
+        let mut checked = summary::summarize_operations(&history, &report, notes);
         if report.verdict(Level::Linearizable) == Some(&Verdict::Holds) {
+            // Linearizability implies all the weaker levels.
             report.verdicts = Level::ALL.map(|level| (level, Verdict::Holds)).into();
         } else {
             // The weaker levels can take much longer.
-            (self.tell)(FileReport::Partly(Box::new(judged.clone())));
-            report = judge(&Level::ALL)?;
+            (self.on_progress)(FileReport::Partly(Box::new(checked.clone())));
+            report = check_levels(&Level::ALL)?;
         }
-        judged.levels = shown::levels(&history, &report);
-        Ok(FileReport::Judged(Box::new(judged)))
+        checked.levels = summary::level_verdicts(&history, &report);
+        Ok(FileReport::Judged(Box::new(checked)))
     }
 
-    fn transactions(&self, recorder: transactions::Recorder, initial: &[First]) -> Result<FileReport, String> {
-        use history_formats::transactions::report::{notes, size};
-        let history = first::transactions(recorder, initial).map_err(|problem| problem.0)?;
-        (self.tell)(FileReport::Judging { size: size(&history) });
+    fn check_transactions(&self, recorder: transactions::Recorder, initial: &[First]) -> Result<FileReport, String> {
+        let history = first::transactions(recorder, initial).map_err(|error| error.0)?;
+        (self.on_progress)(FileReport::Judging { size: transaction_report::size(&history) });
         let report = transactions::judge(&history, transactions::Level::StrictSerializable, LIMITS);
-        let notes = notes(&history, &report, !initial.is_empty());
-        Ok(FileReport::Judged(Box::new(shown::transactions(&history, &report, notes))))
+        let notes = transaction_report::notes(&history, &report, !initial.is_empty());
+        Ok(FileReport::Judged(Box::new(summary::summarize_transactions(&history, &report, notes))))
     }
 
-    fn wrong(&self, what: impl Display) -> String {
-        format!("{}: {what}", self.name)
+    fn format_error(&self, message: impl Display) -> String {
+        format!("{}: {message}", self.name)
     }
 }
 
-/// How many bytes are read between two words about it.
-const TOLD_EVERY: usize = 128 << 10;
+const PROGRESS_INTERVAL_BYTES: usize = 128 << 10;
 
-/// Bytes that say how many of them have been read.
-struct Counted<'a> {
+/// Reads from a slice, and periodically reports the number of bytes read.
+struct ProgressReader<'a> {
     bytes: &'a [u8],
-    read: usize,
-    tell: &'a dyn Fn(FileReport),
+    bytes_read: usize,
+    on_progress: &'a dyn Fn(FileReport),
 }
 
-impl Read for Counted<'_> {
+impl Read for ProgressReader<'_> {
     fn read(&mut self, buffer: &mut [u8]) -> io::Result<usize> {
-        let before = self.read;
-        self.read += self.bytes.read(buffer)?;
-        if self.read / TOLD_EVERY > before / TOLD_EVERY {
-            (self.tell)(FileReport::Reading { bytes: self.read });
+        let before = self.bytes_read;
+        self.bytes_read += self.bytes.read(buffer)?;
+        if self.bytes_read / PROGRESS_INTERVAL_BYTES > before / PROGRESS_INTERVAL_BYTES {
+            (self.on_progress)(FileReport::Reading { bytes: self.bytes_read });
         }
-        Ok(self.read - before)
+        Ok(self.bytes_read - before)
     }
 }

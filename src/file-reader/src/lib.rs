@@ -1,44 +1,58 @@
-//! What the playground does with a file: it turns a scenario into the code of a run, and judges a history.
+//! Reads a file dropped on the playground: it converts a scenario to a run code, or checks a history.
 //!
-//! Its two programs are WASM modules, which run in a worker (`src/page/dropped/worker.js`). It knows no page: it says
-//! what it finds as JSON (`labs::file_report`). The README says why it is apart from the app.
+//! The two binaries are WASM modules that run in a Web Worker. They have no access to the page, and send it
+//! [`FileReport`]s as JSON. The README explains why they are built separately from the page's WASM.
 
-mod board;
 mod history;
 mod scenario;
-mod shown;
+mod summary;
+#[cfg(test)]
+mod tests;
 
+use labs::file_reader_report::FileReport;
 use wasm_bindgen::prelude::wasm_bindgen;
 
-pub use history::Given;
-use labs::file_report::FileReport;
-use scenario::Likeness;
+use scenario::LooksLikeScenario;
+
+pub use history::CheckOptions;
 
 #[wasm_bindgen]
 extern "C" {
-    /// The worker's way to the page.
-    fn tell(report: &str);
+    /// Defined by the worker's script.
+    #[wasm_bindgen(js_name = tell)]
+    fn post_to_page(json: &str);
 }
 
-/// Judges a history, and tells the page how far it is and what it finds. False if the file is meant as a scenario.
-pub fn open_history(name: &str, bytes: &[u8], given: Given<'_>) -> bool {
-    as_history(name, bytes, given, &|report| tell_page(&report)).map(|report| tell_page(&report)).is_some()
+/// Checks a history, and sends the progress and the result to the page.
+///
+/// Returns `false` if the file should go to [`open_scenario`] instead.
+pub fn open_history(file_name: &str, bytes: &[u8], options: CheckOptions<'_>) -> bool {
+    let Some(result) = try_as_history(file_name, bytes, options, &|progress| send(&progress)) else { return false };
+    send(&result);
+    true
 }
 
-/// Tells the page the run of a scenario, or what is wrong with it.
-pub fn open_scenario(name: &str, bytes: &[u8]) {
-    tell_page(&scenario::read(name, bytes));
+/// Sends a scenario's run code, or its errors, to the page.
+pub fn open_scenario(file_name: &str, bytes: &[u8]) {
+    send(&scenario::read(file_name, bytes));
 }
 
-fn tell_page(report: &FileReport) {
-    tell(&serde_json::to_string(report).expect("report is strings, numbers and lists"));
+fn send(report: &FileReport) {
+    post_to_page(&serde_json::to_string(report).expect("plain data always serializes"));
 }
 
-fn as_history(name: &str, bytes: &[u8], given: Given<'_>, tell: &dyn Fn(FileReport)) -> Option<FileReport> {
-    let likeness = scenario::likeness(name, bytes);
-    let report = (likeness != Likeness::Sure).then(|| history::judge(name, bytes, given, tell));
-    report.filter(|report| likeness == Likeness::No || !matches!(report, FileReport::Unreadable { .. }))
+fn try_as_history(
+    file_name: &str,
+    bytes: &[u8],
+    options: CheckOptions<'_>,
+    on_progress: &dyn Fn(FileReport),
+) -> Option<FileReport> {
+    let looks_like_scenario = scenario::detect(file_name, bytes);
+    if looks_like_scenario == LooksLikeScenario::Yes {
+        return None;
+    }
+    match history::read_and_check(file_name, bytes, options, on_progress) {
+        FileReport::Unreadable { .. } if looks_like_scenario == LooksLikeScenario::Maybe => None,
+        result => Some(result),
+    }
 }
-
-#[cfg(test)]
-mod tests;

@@ -1,42 +1,43 @@
-//! A scenario: what `cutset run` reads, by itself or as a `lab` block among other text.
+//! Detects and reads a scenario: a lab file as `cutset run` accepts it, on its own or in a Markdown code block.
 
 use course::saved;
+use labs::file_reader_report::FileReport;
 use labs::{decode_run, encode_run};
 
-use labs::file_report::FileReport;
+const SCENARIO_BYTES_MAX: usize = 1 << 20;
 
-/// The longest scenario, in bytes.
-const BYTES_MAX: usize = 1 << 20;
-
-/// How much a file looks like a scenario.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Likeness {
+pub(crate) enum LooksLikeScenario {
     No,
-    /// If it is no history, it is meant as a scenario.
+    /// Treat the file as a scenario if it can't be read as a history.
     Maybe,
-    Sure,
+    Yes,
 }
 
-/// By what is in the file. Its name only decides whose complaint is told.
-pub(crate) fn likeness(name: &str, bytes: &[u8]) -> Likeness {
-    let text = saved::text_of(name, bytes.to_vec()).unwrap_or_else(|_| String::from_utf8_lossy(bytes).into_owned());
-    let toml = block(&text);
-    let is_toml = begins_as_toml(&toml);
-    if opening(&text, "lab").is_some() || (is_toml && toml.lines().any(|line| key(line) == Some("protocol"))) {
-        Likeness::Sure
-    } else if is_toml || name.to_ascii_lowercase().ends_with(".toml") {
-        Likeness::Maybe
+/// Classifies a file by its content. Its name only decides which parser's errors are shown.
+pub(crate) fn detect(file_name: &str, bytes: &[u8]) -> LooksLikeScenario {
+    let text =
+        saved::text_of(file_name, bytes.to_vec()).unwrap_or_else(|_| String::from_utf8_lossy(bytes).into_owned());
+    let toml = extract_toml(&text);
+    let is_toml = starts_as_toml(&toml);
+    if find_opening_fence(&text, "lab").is_some()
+        || (is_toml && toml.lines().any(|line| assigned_key(line) == Some("protocol")))
+    {
+        LooksLikeScenario::Yes
+    } else if is_toml || file_name.to_ascii_lowercase().ends_with(".toml") {
+        LooksLikeScenario::Maybe
     } else {
-        Likeness::No
+        LooksLikeScenario::No
     }
 }
 
-fn begins_as_toml(text: &str) -> bool {
-    text.lines().map(str::trim).find(|line| !line.is_empty() && !line.starts_with('#')).and_then(key).is_some()
+fn starts_as_toml(text: &str) -> bool {
+    let first_line = text.lines().map(str::trim).find(|line| !line.is_empty() && !line.starts_with('#'));
+    first_line.and_then(assigned_key).is_some()
 }
 
-/// The key that a line gives a value.
-fn key(line: &str) -> Option<&str> {
+/// Returns the key of a `key = value` line.
+fn assigned_key(line: &str) -> Option<&str> {
     let key = line.split_once('=')?.0.trim().trim_matches(['"', '\'']);
     key.bytes().all(|byte| byte.is_ascii_alphanumeric() || b"_-.".contains(&byte)).then_some(key)
 }
@@ -45,41 +46,47 @@ fn is_fence(line: &str) -> bool {
     ["```", "~~~"].iter().any(|fence| line.trim_start().starts_with(fence))
 }
 
-/// The line, from 0, on which the first block of a language opens.
-fn opening(text: &str, language: &str) -> Option<usize> {
+/// Returns the 0-based line of the first fence that opens a block in `language`.
+fn find_opening_fence(text: &str, language: &str) -> Option<usize> {
     text.lines().position(|line| is_fence(line) && line.trim().trim_start_matches(['`', '~']).trim_start() == language)
 }
 
-/// A text's first `lab` block, or else its first of TOML or of no language, on the lines on which it stands there. The
-/// whole text if it has none, or begins as TOML: then a fence is part of a string.
-fn block(text: &str) -> String {
-    let other = || ["toml", ""].into_iter().find_map(|language| opening(text, language));
-    let fence = opening(text, "lab").or_else(|| other().filter(|_| !begins_as_toml(text)));
-    let Some(fence) = fence else { return text.to_owned() };
-    let lines = text.lines().skip(fence + 1).take_while(|line| !is_fence(line));
-    "\n".repeat(fence + 1) + &lines.flat_map(|line| [line, "\n"]).collect::<String>()
+/// Returns the first `lab` block, or else the first `toml` or untagged block, or else the entire text.
+///
+/// In a text that starts as TOML, only a `lab` block counts, because other fences are probably inside a string.
+fn extract_toml(text: &str) -> String {
+    let find_other_block = || ["toml", ""].into_iter().find_map(|language| find_opening_fence(text, language));
+    let fence_index = find_opening_fence(text, "lab").or_else(|| find_other_block().filter(|_| !starts_as_toml(text)));
+    let Some(fence_index) = fence_index else { return text.to_owned() };
+    let lines = text.lines().skip(fence_index + 1).take_while(|line| !is_fence(line));
+    // The leading blank lines keep the line numbers in error messages correct.
+    "\n".repeat(fence_index + 1) + &lines.flat_map(|line| [line, "\n"]).collect::<String>()
 }
 
-/// The playground's map in the link that a saved scenario has in its opening remarks, or nothing.
-fn places(text: &str) -> String {
-    let mut remarks = text.lines().take_while(|line| line.starts_with('#'));
-    let rest = remarks.find_map(|line| Some(line.split_once("&places=")?.1)).unwrap_or_default();
-    rest.chars().take_while(|sign| matches!(sign, '0'..='9' | '-' | '_')).collect()
+/// Returns the `places` parameter of the link in a saved scenario's opening comment, or an empty string.
+fn saved_map_positions(text: &str) -> String {
+    let mut comments = text.lines().take_while(|line| line.starts_with('#'));
+    let rest = comments.find_map(|line| Some(line.split_once("&places=")?.1)).unwrap_or_default();
+    rest.chars().take_while(|c| matches!(c, '0'..='9' | '-' | '_')).collect()
 }
 
-/// The code of its run, at the moment of its poster.
-pub(crate) fn read(name: &str, bytes: &[u8]) -> FileReport {
-    let wrong = |problem: String| FileReport::Unreadable { problems: vec![problem] };
-    if bytes.len() > BYTES_MAX {
-        return wrong(format!("{name}: is a scenario of more than {} MiB; `cutset run` can run it", BYTES_MAX >> 20));
+/// Converts the scenario to a run code that opens at the lab's poster.
+pub(crate) fn read(file_name: &str, bytes: &[u8]) -> FileReport {
+    try_read(file_name, bytes).unwrap_or_else(|problems| FileReport::Unreadable { problems })
+}
+
+fn try_read(file_name: &str, bytes: &[u8]) -> Result<FileReport, Vec<String>> {
+    if bytes.len() > SCENARIO_BYTES_MAX {
+        return Err(vec![format!(
+            "{file_name}: the scenario is more than {} MiB; use `cutset run` instead",
+            SCENARIO_BYTES_MAX >> 20
+        )]);
     }
-    let text = saved::text_of(name, bytes.to_vec()).map_err(|problem| vec![problem]);
-    match text.and_then(|text| Ok((course::lab_file::parse(name, &block(&text))?.0, places(&text)))) {
-        Ok((lab, places)) => {
-            let code = encode_run(&lab.scenario, lab.poster);
-            decode_run(&code)
-                .map_or_else(|bad| wrong(format!("{name}: {bad}")), |_| FileReport::Scenario { code, places })
-        }
-        Err(problems) => FileReport::Unreadable { problems: problems.iter().map(ToString::to_string).collect() },
-    }
+    let text = saved::text_of(file_name, bytes.to_vec()).map_err(|problem| vec![problem.to_string()])?;
+    let (lab, _claims) = course::lab_file::parse(file_name, &extract_toml(&text))
+        .map_err(|problems| problems.iter().map(ToString::to_string).collect::<Vec<_>>())?;
+    let code = encode_run(&lab.scenario, lab.poster);
+    // Make sure that the page will accept the code.
+    decode_run(&code).map_err(|error| vec![format!("{file_name}: {error}")])?;
+    Ok(FileReport::Scenario { code, places: saved_map_positions(&text) })
 }

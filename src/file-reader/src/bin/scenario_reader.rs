@@ -1,11 +1,10 @@
-//! The WASM module that reads scenarios. It holds every protocol, so it is fetched only for them.
+//! The WASM module that reads scenarios. It contains every protocol, so it is fetched only when needed.
 
 use wasm_bindgen::prelude::wasm_bindgen;
 
-/// Turns a scenario into the code of its run.
 #[wasm_bindgen]
-pub fn open_scenario(name: &str, bytes: &[u8]) {
-    file_reader::open_scenario(name, bytes);
+pub fn open_scenario(file_name: &str, bytes: &[u8]) {
+    file_reader::open_scenario(file_name, bytes);
 }
 
 fn main() {}
