@@ -1,8 +1,8 @@
-//! The scenario suite: each file in `tests/scenarios` is a run that shows one thing that a correct system does, or
-//! what breaks when one of its rules is broken. It is a test of its own.
+//! Runs each file in `tests/scenarios` as a test. A file shows one behaviour of a correct system, or the damage done by
+//! breaking one of its rules.
 //!
-//! The claims in the file must hold, and the run must read as the transcript beside it. After a change on purpose,
-//! write the transcripts afresh, and read the difference before you keep it:
+//! The file's claims must hold, and the run must match the transcript next to it. After an intended change, regenerate
+//! the transcripts and review the diff:
 //!
 //! ```text
 //! UPDATE_TRANSCRIPTS=1 cargo test --package course --test scenarios
@@ -20,51 +20,59 @@ use sim::Time;
 
 fn main() {
     let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../tests/scenarios");
-    let mut files = files(&folder, "toml");
+    let mut files = files_with_extension(&folder, "toml");
     files.sort();
-    let mut trials: Vec<Trial> = files.into_iter().map(|file| Trial::test(stem(&file), move || holds(&file))).collect();
-    trials.push(Trial::test("every_transcript_has_its_scenario", move || none_is_left_over(&folder)));
+    let mut trials: Vec<Trial> =
+        files.into_iter().map(|file| Trial::test(file_stem(&file), move || check_scenario(&file))).collect();
+    trials.push(Trial::test("every_transcript_has_its_scenario", move || check_for_orphans(&folder)));
     libtest_mimic::run(&Arguments::from_args(), trials).exit();
 }
 
-/// Whether a scenario does what it claims, as it was written down.
-fn holds(file: &Path) -> Result<(), Failed> {
-    let (lab, claimed) = course::lab_file::read(file)
+fn check_scenario(file: &Path) -> Result<(), Failed> {
+    let (lab, lab_claims) = course::lab_file::read(file)
         .map_err(|problems| problems.iter().map(ToString::to_string).collect::<Vec<_>>().join("\n"))?;
-    if claimed.is_empty() {
-        return Err("it claims nothing: say with [[claim]] what it shows".into());
+    if lab_claims.is_empty() {
+        return Err("the scenario has no claims; add a [[claim]] that says what it shows".into());
     }
-    let report = claims::replay_claims(&stem(file), &lab, &claimed);
+    let report = claims::replay_claims(&file_stem(file), &lab, &lab_claims);
     if !report.holds() {
         let failures: Vec<String> = report.failed.iter().map(ToString::to_string).collect();
-        return Err(format!("{}\n\n{}", failures.join("\n"), told(&lab)?).into());
+        return Err(format!("{}\n\n{}", failures.join("\n"), render_transcript(&lab)?).into());
     }
-    let (now, transcript) = (told(&lab)?, file.with_extension("txt"));
-    if env::var_os("UPDATE_TRANSCRIPTS").is_some() {
-        return fs::write(&transcript, now).map_err(Failed::from);
-    }
-    let before = fs::read_to_string(&transcript).unwrap_or_default();
-    if before == now {
-        return Ok(());
-    }
-    let line = before.lines().zip(now.lines()).take_while(|(a, b)| a == b).count();
-    let at = |text: &str| text.lines().nth(line).unwrap_or("(the end)").to_owned();
-    Err(format!("line {} of its transcript was\n  {}\nand is\n  {}", line + 1, at(&before), at(&now)).into())
+    compare_with_saved(&file.with_extension("txt"), &render_transcript(&lab)?)
 }
 
-/// The most events that a transcript tells, if it can leave some out.
-const TOLD_MAX: usize = 400;
+fn compare_with_saved(path: &Path, actual: &str) -> Result<(), Failed> {
+    if env::var_os("UPDATE_TRANSCRIPTS").is_some() {
+        return fs::write(path, actual).map_err(Failed::from);
+    }
+    let expected = fs::read_to_string(path).unwrap_or_default();
+    if expected == actual {
+        return Ok(());
+    }
+    let equal_line_count = expected.lines().zip(actual.lines()).take_while(|(a, b)| a == b).count();
+    let differing_line = |text: &str| text.lines().nth(equal_line_count).unwrap_or("(the end)").to_owned();
+    Err(format!(
+        "line {} of its transcript was\n  {}\nbut is now\n  {}",
+        equal_line_count + 1,
+        differing_line(&expected),
+        differing_line(actual)
+    )
+    .into())
+}
 
-/// A run in words: what happened but for messages and timers, and how things stand in the end. A long run is told in
-/// short.
-fn told(lab: &Lab) -> Result<String, Failed> {
+/// A run with more events than this is reduced to its key events.
+const DETAILED_EVENTS_MAX: usize = 400;
+
+/// Lists the run's events, except messages and timers, followed by its final state.
+fn render_transcript(lab: &Lab) -> Result<String, Failed> {
     let mut run = lab.scenario.start()?;
     run.seek(run.end_time());
     let mut text = if lab.id == "file" { String::new() } else { format!("{}\n{}\n\n", lab.title, lab.caption) };
-    let quiet = |kind: EventKind| matches!(kind, EventKind::Message | EventKind::Timer);
+    let is_noise = |kind: EventKind| matches!(kind, EventKind::Message | EventKind::Timer);
     let mut events = run.events(Time::ZERO, run.end_time());
-    events.retain(|event| !quiet(event.kind));
-    if events.len() > TOLD_MAX {
+    events.retain(|event| !is_noise(event.kind));
+    if events.len() > DETAILED_EVENTS_MAX {
         events.retain(|event| event.kind.belongs_in_run_summary());
         writeln!(text, "In short, without what followers stored and whom they turned away:\n")?;
     }
@@ -76,26 +84,26 @@ fn told(lab: &Lab) -> Result<String, Failed> {
     for sentence in transcript::state(&view) {
         writeln!(text, "  {sentence}")?;
     }
-    for promise in &view.invariants {
-        if let Some(Violation { at, description: facts, .. }) = &promise.violation {
-            writeln!(text, "  {} is broken at {at}: {facts}.", promise.name)?;
+    for invariant in &view.invariants {
+        if let Some(Violation { at, description, .. }) = &invariant.violation {
+            writeln!(text, "  {} is broken at {at}: {description}.", invariant.name)?;
         }
     }
     Ok(text)
 }
 
-fn none_is_left_over(folder: &Path) -> Result<(), Failed> {
-    let orphans = files(folder, "txt").into_iter().filter(|file| !file.with_extension("toml").exists());
-    let orphans: Vec<String> = orphans.map(|file| stem(&file)).collect();
+fn check_for_orphans(folder: &Path) -> Result<(), Failed> {
+    let orphans = files_with_extension(folder, "txt").into_iter().filter(|file| !file.with_extension("toml").exists());
+    let orphans: Vec<String> = orphans.map(|file| file_stem(&file)).collect();
     if orphans.is_empty() { Ok(()) } else { Err(format!("no scenario for {}", orphans.join(", ")).into()) }
 }
 
-fn files(folder: &Path, extension: &str) -> Vec<PathBuf> {
-    let entries = fs::read_dir(folder).expect("the suite has its folder");
+fn files_with_extension(folder: &Path, extension: &str) -> Vec<PathBuf> {
+    let entries = fs::read_dir(folder).expect("tests/scenarios exists");
     let paths = entries.map(|entry| entry.expect("the folder can be read").path());
     paths.filter(|path| path.extension().is_some_and(|found| found == extension)).collect()
 }
 
-fn stem(file: &Path) -> String {
+fn file_stem(file: &Path) -> String {
     file.file_stem().unwrap_or_default().to_string_lossy().into_owned()
 }

@@ -1,43 +1,35 @@
-//! A lab in words, for whoever reads the static page without its drawing.
+//! Describes a run in plain text.
 
+use labs::Lab;
 use model::scenario::ValidationError;
 use model::view::{EventKind, NodeView, Role, Status, StoreEntry, View};
 use model::words::join_with_and;
 use sim::Time;
 
-use labs::Lab;
-
-/// What happens in a lab up to its poster, and how things stand then.
+/// A lab's run up to its poster.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Transcript {
-    /// The key events, in order of time.
+    /// The key events, sorted by time.
     pub lines: Vec<Line>,
-    /// How many client requests and commits were left out to keep it short.
-    pub left_out: usize,
-    /// One sentence a node, then one a client that waits.
+    /// The number of client requests and commits that were left out for brevity.
+    pub omitted_count: usize,
+    /// The state at the poster; see [`describe_state`].
     pub state: Vec<String>,
 }
 
-/// One event.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Line {
-    /// When.
     pub at: Time,
-    /// What kind of thing it is.
     pub kind: EventKind,
-    /// What happened: a short sentence without a full stop.
+    /// A short sentence without a full stop.
     pub text: String,
 }
 
-/// More events than this, and clients' requests and commits are left out.
+/// Above this many events, client requests and commits are left out.
 const LINES_MAX: usize = 24;
 
 impl Transcript {
-    /// Runs the lab up to its poster and writes down what matters.
-    ///
-    /// # Errors
-    /// Why the lab's scenario can't be run.
-    pub fn of(lab: &Lab) -> Result<Self, ValidationError> {
+    pub fn from_lab(lab: &Lab) -> Result<Self, ValidationError> {
         let mut run = lab.scenario.start()?;
         run.seek(lab.poster);
         let mut lines: Vec<Line> = run
@@ -46,35 +38,36 @@ impl Transcript {
             .filter(|event| event.kind.belongs_in_run_summary())
             .map(|event| Line { at: event.at, kind: event.kind, text: event.text })
             .collect();
-        let all = lines.len();
-        if all > LINES_MAX {
+        let total_count = lines.len();
+        if total_count > LINES_MAX {
             lines.retain(|line| !matches!(line.kind, EventKind::ClientOp | EventKind::RequestStep | EventKind::Commit));
         }
-        let left_out = all - lines.len();
-        Ok(Self { lines, left_out, state: state(&run.view()) })
+        let omitted_count = total_count - lines.len();
+        Ok(Self { lines, omitted_count, state: state(&run.view()) })
     }
 }
 
-/// How each node stands, and which clients wait, as sentences.
+/// Returns one sentence for each node, followed by one for each client that is waiting for a response.
 pub fn state(view: &View) -> Vec<String> {
-    let nodes = view.nodes.iter().map(|node| sentence(node, view));
+    let nodes = view.nodes.iter().map(|node| describe_node(node, view));
     let clients = view.clients.iter().filter_map(|client| {
-        let (what, since) = client.pending_op.as_ref().filter(|(_, since)| *since < view.at)?;
-        Some(format!("{} has waited for an answer to {what} for {}.", client.name, view.at.since(*since)))
+        let (request, since) = client.pending_op.as_ref().filter(|(_, since)| *since < view.at)?;
+        Some(format!("{} has waited for an answer to {request} for {}.", client.name, view.at.since(*since)))
     });
     nodes.chain(clients).collect()
 }
 
-fn sentence(node: &NodeView, view: &View) -> String {
-    let (name, epoch_word, elects) = (&node.name, view.epoch_word, view.has_leaders);
+fn describe_node(node: &NodeView, view: &View) -> String {
+    let name = &node.name;
+    let epoch_word = view.epoch_word;
     if node.status == Status::Down {
         return format!("{name} is down.");
     }
     if epoch_word.is_empty() {
-        return without_epoch(node, view.is_plain_store);
+        return describe_node_without_epoch(node, view.is_plain_store);
     }
-    let part = match node.role {
-        _ if (!node.keeps_log || !elects) && node.epoch > 0 => {
+    let role_clause = match node.role {
+        _ if (!node.keeps_log || !view.has_leaders) && node.epoch > 0 => {
             format!("{name}, in {epoch_word} {}: {}", node.epoch, node.role_name.to_lowercase())
         }
         _ if !node.keeps_log => format!("{name} is a {}", node.role_name.to_lowercase()),
@@ -83,27 +76,32 @@ fn sentence(node: &NodeView, view: &View) -> String {
         Role::Follower if node.epoch == 0 => format!("{name} follows, before the first {epoch_word}"),
         Role::Follower => format!("{name} follows in {epoch_word} {}", node.epoch),
     };
-    let part = if node.status == Status::Paused { format!("{part}, and is paused") } else { part };
+    let role_clause = if node.status == Status::Paused { format!("{role_clause}, and is paused") } else { role_clause };
     if !node.keeps_log {
-        return format!("{part}.");
+        return format!("{role_clause}.");
     }
-    let known = node.log.committed_len();
+    let committed_count = node.log.committed_len();
     match node.log.len() {
-        0 => format!("{part}; its log is empty."),
-        1 if known == 1 => format!("{part}; its log has 1 entry, known to be committed."),
-        1 => format!("{part}; its log has 1 entry, not known to be committed."),
-        all if all == known => format!("{part}; its log has {all} entries, all known to be committed."),
-        all => format!("{part}; its log has {all} entries, {known} of them known to be committed."),
+        0 => format!("{role_clause}; its log is empty."),
+        1 if committed_count == 1 => format!("{role_clause}; its log has 1 entry, known to be committed."),
+        1 => format!("{role_clause}; its log has 1 entry, not known to be committed."),
+        length if length == committed_count => {
+            format!("{role_clause}; its log has {length} entries, all known to be committed.")
+        }
+        length => {
+            format!("{role_clause}; its log has {length} entries, {committed_count} of them known to be committed.")
+        }
     }
 }
 
-/// A node of a protocol without epochs: what it is, what it holds, and when it did something last.
-fn without_epoch(node: &NodeView, is_plain_store: bool) -> String {
-    let (name, role) = (&node.name, node.role_name.to_lowercase());
+/// Describes a node's role, stored values and latest timestamp, for protocols that have no terms or epochs.
+fn describe_node_without_epoch(node: &NodeView, is_plain_store: bool) -> String {
+    let name = &node.name;
+    let role = node.role_name.to_lowercase();
     let paused = if node.status == Status::Paused { ", and is paused" } else { "" };
-    let value = |pair: &StoreEntry| pair.value.as_ref().map(|value| format!("{} = {value}", pair.key));
-    let values: Vec<String> = node.kv_entries.iter().filter_map(value).collect();
-    let holds = match values[..] {
+    let format_entry = |entry: &StoreEntry| entry.value.as_ref().map(|value| format!("{} = {value}", entry.key));
+    let values: Vec<String> = node.kv_entries.iter().filter_map(format_entry).collect();
+    let contents = match values[..] {
         [] if is_plain_store => "; it holds nothing".to_owned(),
         // Other nodes hold more than keys, such as a topic or a list of members.
         [] => String::new(),
@@ -111,5 +109,5 @@ fn without_epoch(node: &NodeView, is_plain_store: bool) -> String {
     };
     let latest = &node.latest_timestamp;
     let stamp = if latest.is_empty() { String::new() } else { format!("; its latest stamp is {latest}") };
-    format!("{name} is a {role}{paused}{holds}{stamp}.")
+    format!("{name} is a {role}{paused}{contents}{stamp}.")
 }

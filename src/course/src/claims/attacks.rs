@@ -1,51 +1,52 @@
-//! What a course claims of attacks: how those in a lesson's text end, and that each repair is broken and can be fixed.
+//! Checks the outcomes of attacks: those that a lesson's text starts, and those on a repair's two scripts.
 
-use super::Failure;
-use crate::course::{AttackClaim, Expected};
-use crate::repair::Repair;
 use labs::attack::{self, Outcome, Report};
 
-/// Runs an attack of a lesson, unless nothing is claimed of it.
-pub(super) fn replay(file: &str, claim: &AttackClaim) -> Option<Result<(), Failure>> {
-    let expected = claim.expected?;
-    let mut first_other = None;
-    let result = attack::run(&claim.target, &claim.preset.plan, &mut |report| {
+use super::report::Mismatch;
+use crate::repair::Repair;
+use crate::{AttackClaim, Expected};
+
+pub(super) fn check_outcome(claim: &AttackClaim, expected: Expected) -> Result<(), Mismatch> {
+    let claimed = match expected {
+        Expected::Survives => "that it survives the attack".to_owned(),
+        Expected::BreaksWithin(run_count) => format!("that the attack breaks it within {run_count} runs"),
+    };
+    let first_failure = find_first_failure(claim).map_err(|error| Mismatch::new(&claimed, error))?;
+    let found = match (first_failure, expected) {
+        (None, Expected::Survives) => return Ok(()),
+        (Some((number, Outcome::Broken)), Expected::BreaksWithin(run_count)) if number <= run_count => return Ok(()),
+        (None, _) => format!("it survives {} runs", claim.preset.plan.runs),
+        (Some((number, Outcome::Undecided(reason))), _) => format!("run {number} is undecided: {reason}"),
+        (Some((number, _)), _) => format!("run {number} breaks it"),
+    };
+    Err(Mismatch { claimed, found })
+}
+
+/// Returns the number and outcome of the first run that is broken or undecided.
+fn find_first_failure(claim: &AttackClaim) -> Result<Option<(u32, Outcome)>, String> {
+    let mut first_failure = None;
+    attack::run(&claim.target, &claim.preset.plan, &mut |report| {
         if let Report::Run(run) = report
             && run.outcome != Outcome::Survived
         {
-            first_other.get_or_insert((run.number, run.outcome));
+            first_failure.get_or_insert((run.number, run.outcome));
         }
-    });
-    let found = match (result, first_other, expected) {
-        (Err(why), ..) => why,
-        (_, None, Expected::Survives) => return Some(Ok(())),
-        (_, Some((number, Outcome::Broken)), Expected::BreaksWithin(runs)) if number <= runs => return Some(Ok(())),
-        (_, None, _) => format!("it survives {} runs", claim.preset.plan.runs),
-        (_, Some((number, Outcome::Undecided(why))), _) => format!("run {number} is undecided: {why}"),
-        (_, Some((number, _)), _) => format!("run {number} breaks it"),
-    };
-    let claimed = match expected {
-        Expected::Survives => "that it survives the attack".to_owned(),
-        Expected::BreaksWithin(runs) => format!("that the attack breaks it within {runs} runs"),
-    };
-    Some(Err(Failure { file: file.to_owned(), line: claim.line, lab: claim.lab.clone(), claimed, found }))
+    })?;
+    Ok(first_failure)
 }
 
-/// Attacks a repair's script, which has to break, and its solution, which has to survive.
-pub(super) fn replay_repair(repair: &Repair) -> [Result<(), Failure>; 2] {
-    let failure = |claimed: &str, found| {
-        Err(Failure { file: repair.file.clone(), line: 1, lab: repair.id.clone(), claimed: claimed.to_owned(), found })
-    };
-    let (planted, solved) = (repair.attack(&repair.exercise.script), repair.attack(&repair.exercise.solution));
-    [
-        match planted.count(&Outcome::Broken) {
-            0 => failure("that its script has a bug", "no run breaks it; add a [[trap]] that does".to_owned()),
-            _ => Ok(()),
-        },
-        if solved.has_survived() {
-            Ok(())
-        } else {
-            failure("that its solution survives", solved.facts.unwrap_or_else(|| "a run is undecided".to_owned()))
-        },
-    ]
+pub(super) fn check_planted_bug(repair: &Repair) -> Result<(), Mismatch> {
+    let result = repair.attack(&repair.exercise.script);
+    if result.count(&Outcome::Broken) > 0 {
+        return Ok(());
+    }
+    Err(Mismatch::new("that its script has a bug", "no run breaks it; add a [[trap]] that does"))
+}
+
+pub(super) fn check_solution(repair: &Repair) -> Result<(), Mismatch> {
+    let result = repair.attack(&repair.exercise.solution);
+    if result.has_survived() {
+        return Ok(());
+    }
+    Err(Mismatch::new("that its solution survives", result.facts.as_deref().unwrap_or("a run is undecided")))
 }

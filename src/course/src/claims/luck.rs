@@ -1,164 +1,186 @@
-//! Luck: what pages say of their labs, judged with other seeds than the labs have. What a text states as a rule holds
-//! for those, too; what does not says so ([`Claim::by_luck`]).
+//! Replays claims with other seeds than their labs have.
+//!
+//! A claim must hold with every seed, unless it is marked [`Claim::by_luck`]. A marked claim must fail with some seed.
 
 use core::fmt;
 use core::ops::Range;
+use std::sync::OnceLock;
 use std::sync::atomic::{AtomicUsize, Ordering};
-use std::sync::mpsc;
 use std::thread;
 
+use labs::Claim;
 use registry::Scenario;
 
-use super::attempt::attempt;
-use super::{SOLVED, TAKES_DOING, findings, idly};
-use crate::course::{LabBlock, Page};
-use labs::Claim;
+use super::challenge::{NEEDS_ACTION, SOLUTION_WORKS, check_needs_action, check_solution};
+use crate::{LabBlock, Page};
 
-/// The seeds with which the course is judged. Whether something needs to be excused is judged by them, too.
+/// The standard seeds. A `by_luck` mark is reported as unnecessary only if all of them were tried.
 pub const SEEDS: Range<u64> = 0..30;
 
-/// What judging with other seeds came to.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Luck {
-    /// How many claims, answers and challenge runs were judged, each with every seed.
+    /// The number of claims, answers and challenge runs. Each was checked with every seed.
     pub judged: usize,
-    /// How many of them hold by the luck of their lab's seed, as their authors say.
+    /// The number of those that are marked `by_luck`.
     pub excused: usize,
-    /// Those that are not as their authors say.
-    pub failed: Vec<Unlucky>,
+    pub failed: Vec<LuckFailure>,
 }
 
-/// Something that holds by luck and does not say so, or says so and holds all the same.
+/// A claim whose `by_luck` mark is missing or unnecessary.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Unlucky {
-    /// The lesson's file.
+pub struct LuckFailure {
     pub file: String,
-    /// The claim's line in it, or its lab's, from 1.
+    /// The 1-based line of the claim, or of the lab for a challenge.
     pub line: usize,
     /// The lab's id.
     pub lab: String,
-    /// What is claimed.
     pub claimed: String,
-    /// With how many seeds it was judged.
-    pub seeds: usize,
-    /// The seeds with which it does not hold, in order.
-    pub without: Vec<u64>,
-    /// What was found with the first of them; empty if there is none.
+    pub seed_count: usize,
+    /// In ascending order; empty if the mark is unnecessary.
+    pub failing_seeds: Vec<u64>,
+    /// The finding with the first failing seed, or an empty string.
     pub found: String,
 }
 
-/// `lesson.md:42: lab crowd: claimed at 9000 ms: …; holds with 21 of 30 seeds, and with seed 4 found: …`.
-impl fmt::Display for Unlucky {
+/// For example: `lesson.md:42: lab crowd: claimed at 9000 ms: …; holds with 21 of 30 seeds, and with seed 4 found: …`.
+impl fmt::Display for LuckFailure {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let Self { file, line, lab, claimed, seeds, without, found } = self;
+        let Self { file, line, lab, claimed, seed_count, failing_seeds, found } = self;
         write!(f, "{file}:{line}: lab {lab}: claimed {claimed}; holds with ")?;
-        match without.first() {
-            Some(first) => {
-                write!(f, "{} of {seeds} seeds, and with seed {first} found: {found}", seeds - without.len())
-            }
-            None => write!(f, "all {seeds} seeds: leave out `by_luck`"),
+        let passing_count = seed_count - failing_seeds.len();
+        match failing_seeds.first() {
+            Some(seed) => write!(f, "{passing_count} of {seed_count} seeds, and with seed {seed} found: {found}"),
+            None => write!(f, "all {seed_count} seeds: leave out `by_luck`"),
         }
     }
 }
 
-/// A lab with all that its page says of it.
-struct Subject<'c> {
+/// Checks the pages' claims, answers and challenges with each seed.
+pub fn replay_with_seeds<'c>(pages: impl IntoIterator<Item = &'c Page>, seeds: &Range<u64>) -> Luck {
+    let labs: Vec<LabClaims<'_>> =
+        pages.into_iter().flat_map(|page| page.labs().map(|block| LabClaims::new(page, block))).collect();
+    let jobs: Vec<_> = labs.iter().flat_map(|lab| seeds.clone().map(move |seed| (lab, seed))).collect();
+    let mut results = map_in_parallel(&jobs, |&(lab, seed)| lab.check_with_seed(seed)).into_iter();
+
+    let seed_count = seeds.clone().count();
+    let has_standard_seeds = SEEDS.into_iter().all(|seed| seeds.contains(&seed));
+    let mut report = Luck::default();
+    for lab in &labs {
+        let lab_results: Vec<SeedResult> = results.by_ref().take(seed_count).collect();
+        report.add_lab(lab, &lab_results, has_standard_seeds);
+    }
+    report
+}
+
+/// Runs `work` on all cores, and returns the results in the order of `jobs`.
+fn map_in_parallel<J: Sync, R: Send + Sync>(jobs: &[J], work: impl Fn(&J) -> R + Sync) -> Vec<R> {
+    let results: Vec<OnceLock<R>> = jobs.iter().map(|_| OnceLock::new()).collect();
+    let next_index = AtomicUsize::new(0);
+    let worker = || {
+        loop {
+            let index = next_index.fetch_add(1, Ordering::Relaxed);
+            let Some(job) = jobs.get(index) else { return };
+            results[index].get_or_init(|| work(job));
+        }
+    };
+    thread::scope(|scope| {
+        for _ in 0..thread::available_parallelism().map_or(1, usize::from) {
+            scope.spawn(worker);
+        }
+    });
+    results.into_iter().map(|result| result.into_inner().expect("every job has run")).collect()
+}
+
+struct LabClaims<'c> {
     file: &'c str,
     block: &'c LabBlock,
-    /// Its own, and those that make answers right.
+    /// The lab's claims, followed by those that back the answers to questions about it.
     claims: Vec<&'c Claim>,
 }
 
-/// Judges with each of these seeds what pages claim of their labs, and whether challenges can be solved.
-pub fn replay_with_seeds<'c>(pages: impl IntoIterator<Item = &'c Page>, seeds: &Range<u64>) -> Luck {
-    let subjects: Vec<Subject<'_>> = pages.into_iter().flat_map(subjects).collect();
-    let tries: Vec<(usize, u64)> = (0..subjects.len()).flat_map(|nth| seeds.clone().map(move |s| (nth, s))).collect();
-    let next = AtomicUsize::new(0);
-    let mut judged: Vec<(usize, u64, Vec<Option<String>>)> = thread::scope(|scope| {
-        let (sender, receiver) = mpsc::channel();
-        for _ in 0..thread::available_parallelism().map_or(1, usize::from) {
-            let (sender, next, tries, subjects) = (sender.clone(), &next, &tries, &subjects);
-            scope.spawn(move || {
-                while let Some(&(nth, seed)) = tries.get(next.fetch_add(1, Ordering::Relaxed)) {
-                    if sender.send((nth, seed, subjects[nth].judge(seed))).is_err() {
-                        return;
-                    }
-                }
-            });
+/// An explicit claim, or one of the two that a challenge implies.
+struct Statement {
+    line: usize,
+    claimed: String,
+    by_luck: bool,
+}
+
+struct SeedResult {
+    seed: u64,
+    /// One entry for each of [`LabClaims::statements`]: the finding that contradicts it, or `None` if it holds.
+    failures: Vec<Option<String>>,
+}
+
+impl<'c> LabClaims<'c> {
+    fn new(page: &'c Page, block: &'c LabBlock) -> Self {
+        let questions = page.predicts().filter(|question| question.plate == block.lab.id);
+        let answer_claims = questions.flat_map(|question| &question.claims);
+        Self { file: &page.file, block, claims: block.claims.iter().chain(answer_claims).collect() }
+    }
+
+    fn statements(&self) -> Vec<Statement> {
+        let mut statements = Vec::new();
+        for claim in &self.claims {
+            statements.push(Statement { line: claim.line, claimed: claim.to_string(), by_luck: claim.by_luck });
         }
-        drop(sender);
-        receiver.into_iter().collect()
-    });
-    judged.sort_by_key(|(nth, seed, _)| (*nth, *seed));
-    let mut luck = Luck::default();
-    for (nth, subject) in subjects.iter().enumerate() {
-        let of_it: Vec<_> =
-            judged.iter().filter(|(of, ..)| *of == nth).map(|(_, seed, found)| (*seed, found)).collect();
-        luck.sum_up(subject, &of_it, seeds);
-    }
-    luck
-}
-
-fn subjects(page: &Page) -> impl Iterator<Item = Subject<'_>> {
-    page.labs().map(|block| {
-        let answers =
-            page.predicts().filter(|predict| predict.plate == block.lab.id).flat_map(|predict| &predict.claims);
-        Subject { file: &page.file, block, claims: block.claims.iter().chain(answers).collect() }
-    })
-}
-
-impl Subject<'_> {
-    /// What is said, with its line, and whether it is excused.
-    fn said(&self) -> Vec<(usize, String, bool)> {
-        let claims = self.claims.iter().map(|claim| (claim.line, claim.to_string(), claim.by_luck));
-        let challenge = self.block.lab.challenge.iter().flat_map(|_| [SOLVED, TAKES_DOING]);
-        claims.chain(challenge.map(|what| (self.block.line, what.to_owned(), self.block.by_luck))).collect()
+        let block = self.block;
+        if block.lab.challenge.is_some() {
+            for claimed in [SOLUTION_WORKS, NEEDS_ACTION] {
+                statements.push(Statement { line: block.line, claimed: claimed.to_owned(), by_luck: block.by_luck });
+            }
+        }
+        statements
     }
 
-    /// What speaks against each thing that is said, with this seed; `None` if it holds.
-    fn judge(&self, seed: u64) -> Vec<Option<String>> {
+    fn check_with_seed(&self, seed: u64) -> SeedResult {
         let lab = &self.block.lab;
         let scenario = Scenario { seed, ..lab.scenario.clone() };
-        let mut found: Vec<Option<String>> = match findings(&scenario, self.claims.iter().copied()) {
-            Ok(findings) => findings.into_iter().map(|found| (!found.holds).then_some(found.found)).collect(),
-            Err(invalid) => vec![Some(invalid); self.claims.len()],
+        let mut failures = match scenario.start() {
+            Ok(mut run) => {
+                let findings = self.claims.iter().map(|claim| claim.that.judge(&mut run, claim.at));
+                findings.map(|finding| if finding.holds { None } else { Some(finding.found) }).collect()
+            }
+            Err(error) => vec![Some(error.to_string()); self.claims.len()],
         };
         if let Some(challenge) = &lab.challenge {
-            found.push(attempt(&challenge.solved(&scenario), challenge).err().map(|missed| missed.why));
-            found.push(idly(&scenario, challenge));
+            for result in [check_solution(&scenario, challenge), check_needs_action(&scenario, challenge)] {
+                failures.push(result.err().map(|mismatch| mismatch.found));
+            }
         }
-        found
+        SeedResult { seed, failures }
     }
 }
 
 impl Luck {
-    /// Adds what was found of a lab with each seed.
-    fn sum_up(&mut self, subject: &Subject<'_>, found: &[(u64, &Vec<Option<String>>)], seeds: &Range<u64>) {
-        let said = subject.said();
-        let against = |nth: usize| found.iter().filter_map(move |(seed, found)| Some((*seed, found[nth].as_ref()?)));
-        let fails = |nth: usize| against(nth).next().is_some();
-        // Both runs of a challenge are excused by one key.
-        let challenge = subject.claims.len()..said.len();
-        let challenge_fails = challenge.clone().any(fails);
-        // Fewer seeds, or others, may all be lucky.
-        let sure = SEEDS.into_iter().all(|seed| seeds.contains(&seed));
-        for (nth, (line, claimed, excused)) in said.into_iter().enumerate() {
+    fn add_lab(&mut self, lab: &LabClaims<'_>, results: &[SeedResult], has_standard_seeds: bool) {
+        let statements = lab.statements();
+        let failing_seeds_of = |index: usize| -> Vec<u64> {
+            results.iter().filter(|result| result.failures[index].is_some()).map(|result| result.seed).collect()
+        };
+        // A challenge's two statements share one mark, which is needed if either of them fails.
+        let challenge_indices = lab.claims.len()..statements.len();
+        let challenge_needs_mark = challenge_indices.clone().any(|index| !failing_seeds_of(index).is_empty());
+
+        for (index, Statement { line, claimed, by_luck }) in statements.into_iter().enumerate() {
             self.judged += 1;
-            self.excused += usize::from(excused);
-            let needed = fails(nth) || challenge_fails && challenge.contains(&nth);
-            let is_as_it_says = if excused { needed || !sure } else { !fails(nth) };
-            if is_as_it_says {
-                continue;
+            self.excused += usize::from(by_luck);
+
+            let failing_seeds = failing_seeds_of(index);
+            let has_failed = !failing_seeds.is_empty();
+            let needs_mark = if challenge_indices.contains(&index) { challenge_needs_mark } else { has_failed };
+            let is_mark_missing = !by_luck && has_failed;
+            let is_mark_unnecessary = by_luck && !needs_mark && has_standard_seeds;
+            if is_mark_missing || is_mark_unnecessary {
+                self.failed.push(LuckFailure {
+                    file: lab.file.to_owned(),
+                    line,
+                    lab: lab.block.lab.id.clone(),
+                    claimed,
+                    seed_count: results.len(),
+                    failing_seeds,
+                    found: results.iter().find_map(|result| result.failures[index].clone()).unwrap_or_default(),
+                });
             }
-            self.failed.push(Unlucky {
-                file: subject.file.to_owned(),
-                line,
-                lab: subject.block.lab.id.clone(),
-                claimed,
-                seeds: found.len(),
-                without: against(nth).map(|(seed, _)| seed).collect(),
-                found: against(nth).next().map_or_else(String::new, |(_, found)| found.clone()),
-            });
         }
     }
 }

@@ -1,4 +1,4 @@
-//! The line under a lab's picture: for every lab of the course, and word for word for a run of each protocol.
+//! The headline below a lab's picture: well-formed in every lab, and compared with a transcript for each protocol.
 
 use std::fmt::Write as _;
 use std::path::Path;
@@ -9,8 +9,10 @@ use model::headline::{HEADLINE_CHARS_MAX, Headline};
 use registry::Run;
 use sim::{Span, Time};
 
-/// Runs of `tests/scenarios` in which each protocol has something to tell.
-const TOLD: [&str; 27] = [
+use crate::common::COURSE;
+
+/// Files in `tests/scenarios` that produce typical headlines for each protocol.
+const TRANSCRIBED_SCENARIOS: [&str; 27] = [
     "e9_a_cut_off_leader_is_replaced_and_follows_when_it_returns",
     "rule_lease_without_bound_answers_with_what_is_stale",
     "backup_fencing_an_old_primary_is_refused_and_steps_down",
@@ -40,85 +42,91 @@ const TOLD: [&str; 27] = [
     "consumers_a_batch_past_the_poll_deadline_repeats",
 ];
 
-fn root() -> std::path::PathBuf {
+fn repository_root() -> std::path::PathBuf {
     Path::new(env!("CARGO_MANIFEST_DIR")).join("../..")
 }
 
 #[test]
 fn every_lab_of_the_course_has_a_short_sentence_at_any_moment() {
-    for lab in crate::common::COURSE.pages().flat_map(course::Page::labs).map(|block| &block.lab) {
+    for lab in COURSE.pages().flat_map(course::Page::labs).map(|block| &block.lab) {
         let mut run = lab.scenario.start().expect("the lab's scenario is valid");
         assert_eq!(run.headline(), None, "nothing has happened yet in {}", lab.id);
-        let moments: Vec<Time> = (1..=20).map(|nth| Time(run.end_time().0 * nth / 20)).collect();
-        let told: Vec<Option<Headline>> = moments.iter().map(|&at| look(&mut run, at)).collect();
-        for headline in told.iter().flatten() {
-            reads(lab, &run, headline);
+        let times: Vec<Time> = (1..=20).map(|index| Time(run.end_time().0 * index / 20)).collect();
+        let headlines: Vec<Option<Headline>> = times.iter().map(|&at| seek_to_headline(&mut run, at)).collect();
+        for headline in headlines.iter().flatten() {
+            assert_well_formed(lab, &run, headline);
         }
-        for (&at, told) in moments.iter().zip(&told).rev() {
-            assert_eq!(look(&mut run, at), *told, "after a look back at {at} in {}", lab.id);
+        for (&at, expected) in times.iter().zip(&headlines).rev() {
+            assert_eq!(seek_to_headline(&mut run, at), *expected, "after rewinding to {at} in {}", lab.id);
         }
-        let mut at_once = lab.scenario.start().expect("the lab's scenario is valid");
-        at_once.seek(run.end_time());
-        for (&at, told) in moments.iter().zip(&told) {
-            assert_eq!(look(&mut at_once, at), *told, "with all that follows at {at} in {}", lab.id);
+        let mut finished_run = lab.scenario.start().expect("the lab's scenario is valid");
+        finished_run.seek(run.end_time());
+        for (&at, expected) in times.iter().zip(&headlines) {
+            assert_eq!(seek_to_headline(&mut finished_run, at), *expected, "in a finished run at {at} in {}", lab.id);
         }
     }
 }
 
-fn look(run: &mut Run, at: Time) -> Option<Headline> {
+fn seek_to_headline(run: &mut Run, at: Time) -> Option<Headline> {
     run.seek(at);
     run.headline()
 }
 
-/// A sentence that one can read, with an answer to "why?" that is as short.
-fn reads(lab: &Lab, run: &Run, headline: &Headline) {
-    let (id, text) = (&lab.id, &headline.text);
-    assert!(text.chars().count() <= HEADLINE_CHARS_MAX, "{} letters in {id}: {text}", text.chars().count());
-    let odd = ["  ", "Some(", "\"", "..", " ,", "?"];
-    assert!(text.ends_with('.') && !odd.iter().any(|odd| text.contains(odd)), "in {id}: {text}");
+/// Asserts that the headline is a short, clean sentence, and that its causes are few and distinct.
+fn assert_well_formed(lab: &Lab, run: &Run, headline: &Headline) {
+    let id = &lab.id;
+    let text = &headline.text;
+    assert!(text.chars().count() <= HEADLINE_CHARS_MAX, "{} characters in {id}: {text}", text.chars().count());
+    let artifacts = ["  ", "Some(", "\"", "..", " ,", "?"];
+    assert!(text.ends_with('.') && !artifacts.iter().any(|artifact| text.contains(artifact)), "in {id}: {text}");
     assert!(headline.at <= run.end_time(), "in {id}: {text}");
-    let why = run.short_cause_chain(headline.event);
-    assert!((1..=1 + model::headline::KEY_CAUSES_MAX).contains(&why.len()), "{} causes in {id} of: {text}", why.len());
-    assert_eq!(why[0].event.id, headline.event, "in {id}: {text}");
-    for (nth, step) in why.iter().enumerate() {
+    let causes = run.short_cause_chain(headline.event);
+    assert!(
+        (1..=1 + model::headline::KEY_CAUSES_MAX).contains(&causes.len()),
+        "{} causes in {id} of: {text}",
+        causes.len()
+    );
+    assert_eq!(causes[0].event.id, headline.event, "in {id}: {text}");
+    for (index, step) in causes.iter().enumerate() {
         assert!(
-            !why[..nth].iter().any(|other| other.event.text == step.event.text),
-            "twice in {id}: {}",
+            !causes[..index].iter().any(|other| other.event.text == step.event.text),
+            "duplicate cause in {id}: {}",
             step.event.text
         );
     }
 }
 
 #[test]
-fn a_run_of_each_protocol_is_told_as_it_was_written_down() {
-    let mut now = String::new();
-    for name in TOLD {
-        let file = root().join("tests/scenarios").join(name).with_extension("toml");
-        let (lab, _) = course::lab_file::read(&file).expect("the scenario reads without a problem");
-        writeln!(now, "{name}\n{}", told(&lab)).expect("writing to memory does not fail");
+fn each_protocols_headlines_match_the_transcript() {
+    let mut actual = String::new();
+    for name in TRANSCRIBED_SCENARIOS {
+        let file = repository_root().join("tests/scenarios").join(name).with_extension("toml");
+        let (lab, _) = course::lab_file::read(&file).expect("the scenario is valid");
+        writeln!(actual, "{name}\n{}", transcribe_headlines(&lab)).expect("writing to a string does not fail");
     }
     let golden = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/golden/headlines.txt");
     if env::var_os("UPDATE_TRANSCRIPTS").is_some() {
-        fs::write(&golden, &now).expect("the folder is ours");
+        fs::write(&golden, &actual).expect("the file is writable");
     }
-    let before = fs::read_to_string(&golden).unwrap_or_default();
-    for (was, is) in before.lines().zip(now.lines()) {
-        assert_eq!(was, is, "write it afresh with UPDATE_TRANSCRIPTS=1 if you know why it changed");
+    let expected = fs::read_to_string(&golden).unwrap_or_default();
+    for (expected_line, actual_line) in expected.lines().zip(actual.lines()) {
+        assert_eq!(expected_line, actual_line, "if intended, regenerate with UPDATE_TRANSCRIPTS=1");
     }
-    assert_eq!(before.lines().count(), now.lines().count(), "it is told as far");
+    assert_eq!(expected.lines().count(), actual.lines().count(), "the transcript's length has changed");
 }
 
-/// Each headline of a run, from when it is told.
-fn told(lab: &Lab) -> String {
+/// Lists each headline of a run, with the time at which it appears.
+fn transcribe_headlines(lab: &Lab) -> String {
     let mut run = lab.scenario.start().expect("the scenario is valid");
-    let (mut lines, mut last) = (String::new(), String::new());
+    let mut lines = String::new();
+    let mut previous_text = String::new();
     while run.cursor_time() < run.end_time() {
         let next = (run.cursor_time() + Span::from_millis(5)).min(run.end_time());
-        if let Some(headline) = look(&mut run, next).filter(|headline| headline.text != last) {
-            let about = headline.violated_invariant.map(|promise| format!("[{promise}] ")).unwrap_or_default();
-            writeln!(lines, "{:>9}  {about}{}", next.to_string(), headline.text)
-                .expect("writing to memory does not fail");
-            last = headline.text;
+        if let Some(headline) = seek_to_headline(&mut run, next).filter(|headline| headline.text != previous_text) {
+            let prefix = headline.violated_invariant.map(|invariant| format!("[{invariant}] ")).unwrap_or_default();
+            writeln!(lines, "{:>9}  {prefix}{}", next.to_string(), headline.text)
+                .expect("writing to a string does not fail");
+            previous_text = headline.text;
         }
     }
     lines

@@ -1,4 +1,4 @@
-//! The stock repairs against the scripts in `tests/repairs`, and the reading of a host's own.
+//! Attacks the scripts in `tests/repairs` with the stock repairs, and parses a host's repair file.
 
 use std::fs;
 use std::path::Path;
@@ -9,25 +9,30 @@ use labs::attack::{self, Outcome, Report};
 
 use crate::common::COURSE;
 
-/// Returns a repair's scripts whose names begin so, each with its name.
-fn scripts(repair: &Repair, start: &str) -> Vec<(String, String)> {
+/// Returns the path and source of each test script for `repair` whose file name starts with `prefix`.
+fn read_scripts(repair: &Repair, prefix: &str) -> Vec<(String, String)> {
     let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../tests/repairs").join(&repair.id);
     let files = fs::read_dir(folder).expect("each repair has a folder").flatten();
-    let files = files.filter(|file| file.file_name().to_string_lossy().starts_with(start));
-    files.map(|file| (file.path().display().to_string(), fs::read_to_string(file.path()).expect("a script"))).collect()
+    let files = files.filter(|file| file.file_name().to_string_lossy().starts_with(prefix));
+    files
+        .map(|file| {
+            (file.path().display().to_string(), fs::read_to_string(file.path()).expect("the script is readable"))
+        })
+        .collect()
 }
 
 #[test]
 fn the_planted_bug_and_each_wrong_fix_fail_a_trap_with_a_short_story() {
     assert_eq!(COURSE.repairs.len(), 6);
     for repair in &COURSE.repairs {
-        let (wrong, traps) = (scripts(repair, "wrong-"), repair.exercise.trap_titles.len() as u32);
-        assert!(wrong.len() >= 3, "{}", repair.id);
-        for (name, source) in wrong.into_iter().chain([(repair.id.clone(), repair.exercise.script.clone())]) {
-            let result = repair.attack_with_runs(&source, traps);
+        let wrong_fixes = read_scripts(repair, "wrong-");
+        let trap_count = repair.exercise.trap_titles.len() as u32;
+        assert!(wrong_fixes.len() >= 3, "{}", repair.id);
+        for (name, source) in wrong_fixes.into_iter().chain([(repair.id.clone(), repair.exercise.script.clone())]) {
+            let result = repair.attack_with_runs(&source, trap_count);
             assert!(result.outcomes.contains(&Outcome::Broken), "{name} passes every trap");
-            let facts = result.facts.unwrap();
-            assert!(!facts.contains(" stops"), "{name} has an error, not a bug: {facts}");
+            let violation = result.facts.unwrap();
+            assert!(!violation.contains(" stops"), "{name} has an error, not a bug: {violation}");
             assert!((1..=31).contains(&result.story.len()), "{name}: {:#?}", result.story);
         }
     }
@@ -45,7 +50,8 @@ fn random_runs_find_each_planted_bug_without_the_traps() {
 #[test]
 fn generated_runs_find_the_subtle_mistakes() {
     for repair in &COURSE.repairs {
-        let (subtle, mut repair) = (scripts(repair, "subtle-"), repair.clone());
+        let subtle = read_scripts(repair, "subtle-");
+        let mut repair = repair.clone();
         // The generated runs keep their numbers, which are their seeds.
         let schedules = &mut repair.exercise.schedules;
         schedules.traps.fill(schedules.example.clone());
@@ -60,49 +66,54 @@ fn generated_runs_find_the_subtle_mistakes() {
 }
 
 #[test]
-fn a_long_story_tells_the_step_that_loses_the_data() {
+fn a_long_story_includes_the_step_that_loses_the_data() {
     for (id, name, step) in [
         ("forward-orders", "subtle-dead-letter", "`outbox` loses `a1`"),
         ("count-deposits", "subtle-last-64", "loses `\"a1\"`"),
     ] {
         let repair = COURSE.repairs.iter().find(|repair| repair.id == id).unwrap();
-        let story = repair.attack(&scripts(repair, name)[0].1).story;
+        let story = repair.attack(&read_scripts(repair, name)[0].1).story;
         assert!(story.iter().any(|line| line.contains(step)), "{story:#?}");
     }
 }
 
 #[test]
-fn a_failure_is_replayed_before_the_attack_goes_on() {
+fn a_failure_is_replayed_before_the_attack_continues() {
     let repair = &COURSE.repairs[0];
-    let (exercise, mut runs, mut replayed_after) = (&repair.exercise, 0, Vec::new());
-    let mut count = |report| match report {
-        Report::Run(_) => runs += 1,
-        Report::Replayed { .. } => replayed_after.push(runs),
+    let exercise = &repair.exercise;
+    let mut run_count = 0;
+    let mut replayed_after = Vec::new();
+    let mut on_report = |report| match report {
+        Report::Run(_) => run_count += 1,
+        Report::Replayed { .. } => replayed_after.push(run_count),
         _ => {}
     };
-    attack::repair::run(&exercise.schedules, &exercise.script, &Task::Attack(200), &mut count).unwrap();
-    assert_eq!((replayed_after, runs), (vec![exercise.trap_titles.len()], 200));
+    attack::repair::run(&exercise.schedules, &exercise.script, &Task::Attack(200), &mut on_report).unwrap();
+    assert_eq!((replayed_after, run_count), (vec![exercise.trap_titles.len()], 200));
 }
 
 #[test]
-fn a_flood_is_named_in_the_first_run() {
+fn a_flood_is_reported_in_the_first_run() {
     let repair = COURSE.repairs.iter().find(|repair| repair.id == "paxos").unwrap();
     for source in [
         "fn on_start() { set_timer(\"t\", 0); }\nfn on_timer(name) { set_timer(name, 0); }",
         "fn on_start() { send((me() + 1) % 3, 0); }\nfn on_message(from, msg) { send(from, 0); send(from, 0); }",
     ] {
         let result = repair.attack(source);
-        let facts = result.facts.unwrap();
-        assert!(result.outcomes == [Outcome::Broken] && facts.contains("line 2") && facts.contains("flood"), "{facts}");
+        let violation = result.facts.unwrap();
+        assert!(
+            result.outcomes == [Outcome::Broken] && violation.contains("line 2") && violation.contains("flood"),
+            "{violation}"
+        );
     }
 }
 
 #[test]
-fn the_solution_and_two_other_right_scripts_survive() {
+fn the_solution_and_other_correct_scripts_survive() {
     for repair in &COURSE.repairs {
-        let right = scripts(repair, "right-");
-        assert!(right.len() >= 2, "{}", repair.id);
-        for (name, source) in right.into_iter().chain([(repair.id.clone(), repair.exercise.solution.clone())]) {
+        let correct_fixes = read_scripts(repair, "right-");
+        assert!(correct_fixes.len() >= 2, "{}", repair.id);
+        for (name, source) in correct_fixes.into_iter().chain([(repair.id.clone(), repair.exercise.solution.clone())]) {
             let result = repair.attack(&source);
             assert!(result.has_survived(), "{name}: {:?} {:#?}", result.facts, result.story);
             assert_eq!(result.warnings, [], "{name}");
@@ -125,43 +136,46 @@ fn silence_and_constant_answers_fail() {
     }
 }
 
-fn manuals_example() -> &'static str {
-    let (_, rest) = include_str!("../../../../docs/repairs.md").split_once("```toml repair\n").expect("it has one");
-    rest.split_once("```").expect("it ends").0
+fn documented_example() -> &'static str {
+    let (_, rest) =
+        include_str!("../../../../docs/repairs.md").split_once("```toml repair\n").expect("the page has an example");
+    rest.split_once("```").expect("the block is closed").0
 }
 
 #[test]
-fn the_manuals_example_is_broken_and_its_solution_is_not() {
-    let repair = Repair::parse("total", "total.toml", &manuals_example().replace('\n', "\r\n")).unwrap();
+fn the_documented_example_is_broken_and_its_solution_is_not() {
+    let repair = Repair::parse("total", "total.toml", &documented_example().replace('\n', "\r\n")).unwrap();
     assert_eq!(repair.attack(&repair.exercise.script).outcomes[0], Outcome::Broken);
     assert!(repair.attack(&repair.exercise.solution).has_survived());
 }
 
 #[test]
-fn a_mistake_in_a_file_is_told_with_its_line() {
+fn a_mistake_in_a_file_is_reported_with_its_line() {
     let cases = [
         ("\"counter\"", "\"countr\"", "total.toml:3: there is no service `countr`; did you mean `counter`?"),
         ("[\"crashes\"]", "[\"crash\"]", "total.toml:5: `crash` is no kind of fault; did you mean `crashes`?"),
         ("let total = 0;", "total = 0;", "total.toml:13: there is no variable `total` here"),
         ("crash = \"Till\"", "crash = \"Til\"", "total.toml:38:"),
     ];
-    for (right, wrong, told) in cases {
-        let problems = Repair::parse("total", "total.toml", &manuals_example().replacen(right, wrong, 1)).unwrap_err();
-        assert!(problems[0].to_string().starts_with(told), "{}", problems[0]);
+    for (original, typo, expected) in cases {
+        let problems =
+            Repair::parse("total", "total.toml", &documented_example().replacen(original, typo, 1)).unwrap_err();
+        assert!(problems[0].to_string().starts_with(expected), "{}", problems[0]);
     }
 }
 
 #[test]
 fn replaying_a_shrunk_failure_still_demands_answers() {
     let repair = COURSE.repairs.iter().find(|repair| repair.id == "two-phase-commit").unwrap();
-    let source = |name: &str| scripts(repair, name).swap_remove(0).1;
+    let source = |name: &str| read_scripts(repair, name).swap_remove(0).1;
     let replay = Task::Replay(repair.attack(&source("wrong-commits-on-timeout")).code.unwrap());
-    let facts_of = |source: &str| {
-        let mut told = None;
-        attack::repair::run(&repair.exercise.schedules, source, &replay, &mut |report| told = Some(report)).unwrap();
-        let Some(Report::Replayed { facts, .. }) = told else { panic!("{told:?}") };
-        facts
+    let replay_violation = |source: &str| {
+        let mut last_report = None;
+        attack::repair::run(&repair.exercise.schedules, source, &replay, &mut |report| last_report = Some(report))
+            .unwrap();
+        let Some(Report::Replayed { facts: violation, .. }) = last_report else { panic!("{last_report:?}") };
+        violation
     };
-    assert!(facts_of(&source("wrong-waits-for-ever")).unwrap().contains("still has no answer"));
-    assert_eq!(facts_of(&repair.exercise.solution), None);
+    assert!(replay_violation(&source("wrong-waits-for-ever")).unwrap().contains("still has no answer"));
+    assert_eq!(replay_violation(&repair.exercise.solution), None);
 }

@@ -1,60 +1,69 @@
-//! Claims, challenges and transcripts of a course that is written for these tests.
+//! Replaying claims, challenges and transcripts, mostly on the small course in `tests/fixture`.
 
 use std::path::Path;
 
 use check::{Goal, Predicate, SpanText};
-use course::Block;
 use course::transcript::Transcript;
-use course::{Course, claims};
+use course::{Block, Course, claims};
 use labs::Claim;
 use model::view::EventKind;
 use sim::{Span, Time};
 
-fn course() -> Course {
+fn fixture_course() -> Course {
     let fixture = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/fixture");
-    Course::read(&fixture).expect("the fixture is without fault")
+    Course::read(&fixture).expect("the fixture is valid")
 }
 
 #[test]
 fn true_claims_hold() {
-    let report = claims::replay(&course());
+    let report = claims::replay(&fixture_course());
     assert_eq!((report.replayed, report.failed), (5, vec![]), "a claim, two posters, a solution, and doing nothing");
 }
 
 #[test]
-fn a_lab_in_words_tells_its_cut_and_how_each_node_stands() {
-    let course = course();
-    let lesson = course.lesson("leaders").expect("it is written");
-    let lab = &lesson.page.lab("split").expect("the first lab").lab;
-    let told = Transcript::of(lab).expect("it can be run");
-    let faults: Vec<&str> = told.lines.iter().filter(|line| line.kind == EventKind::Fault).map(|l| &*l.text).collect();
+fn a_transcript_has_the_fault_and_each_nodes_state() {
+    let course = fixture_course();
+    let lesson = course.lesson("leaders").expect("the lesson exists");
+    let lab = &lesson.page.lab("split").expect("the lab exists").lab;
+    let transcript = Transcript::from_lab(lab).expect("the scenario is valid");
+    let faults: Vec<&str> =
+        transcript.lines.iter().filter(|line| line.kind == EventKind::Fault).map(|line| &*line.text).collect();
     assert_eq!(faults, ["The lesson cuts A and B from C, D and E"]);
-    assert!(told.lines.iter().all(|line| line.at <= lab.poster), "nothing after the poster is told");
-    assert!(told.lines.len() <= 24 && told.left_out > 0, "it is short: {} lines", told.lines.len());
-    let of_a = &told.state[0];
-    assert!(of_a.starts_with("A leads in term 1; its log has "), "{of_a}");
-    assert_eq!(told.state.iter().filter(|line| line.contains(" leads in term ")).count(), 2, "{:?}", told.state);
+    assert!(transcript.lines.iter().all(|line| line.at <= lab.poster), "the transcript ends at the poster");
+    assert!(
+        transcript.lines.len() <= 24 && transcript.omitted_count > 0,
+        "expected a shortened transcript, got {} lines",
+        transcript.lines.len()
+    );
+    let state_of_a = &transcript.state[0];
+    assert!(state_of_a.starts_with("A leads in term 1; its log has "), "{state_of_a}");
+    assert_eq!(
+        transcript.state.iter().filter(|line| line.contains(" leads in term ")).count(),
+        2,
+        "{:?}",
+        transcript.state
+    );
 }
 
 #[test]
-fn a_false_claim_is_told_with_its_place_and_what_happened() {
-    let mut course = course();
+fn a_false_claim_is_reported_with_its_line_and_the_actual_state() {
+    let mut course = fixture_course();
     let entries = course.parts.iter_mut().flat_map(|part| &mut part.entries);
-    let lesson = entries.filter_map(|entry| entry.lesson.as_mut()).next().expect("a lesson is written");
+    let lesson = entries.filter_map(|entry| entry.lesson.as_mut()).next().expect("the fixture has a lesson");
     let file = lesson.page.file.clone();
     let lab = lesson.page.body.iter_mut().find_map(|block| match block {
         Block::Lab(block) if block.lab.id == "split" => Some(block),
         _ => None,
     });
-    let lab = lab.expect("the first lab");
+    let lab = lab.expect("the lab exists");
     lab.claims = vec![Claim { at: Time(2_900_000), that: Predicate::Leaders(2), by_luck: false, line: 99 }];
     let report = claims::replay(&course);
-    let told: Vec<String> = report.failed.iter().map(ToString::to_string).collect();
+    let messages: Vec<String> = report.failed.iter().map(ToString::to_string).collect();
     let expected = "lab split: claimed at 2900 ms: 2 leaders at this moment; found: A leads in term 1";
-    assert_eq!(told, [format!("{file}:99: {expected}")]);
+    assert_eq!(messages, [format!("{file}:99: {expected}")]);
 }
 
-/// A lab whose run the simulator stops after four seconds: more messages are on their way than it carries.
+/// The simulator stops this lab after four seconds, because too many messages are in flight.
 const FLOOD: &str = r#"
     id = "flood"
     title = "A flood"
@@ -83,70 +92,76 @@ const FLOOD: &str = r#"
 "#;
 
 #[test]
-fn nothing_is_true_of_a_moment_that_a_run_does_not_reach() {
-    let (lab, claimed) = course::lab_file::parse("flood.toml", FLOOD).expect("it can be run");
-    let report = claims::replay_alone("flood.toml", 1, &lab, &claimed);
-    let told: Vec<&str> = report.failed.iter().map(|failure| failure.claimed.as_str()).collect();
+fn claims_about_a_time_that_the_run_never_reaches_fail() {
+    let (lab, lab_claims) = course::lab_file::parse("flood.toml", FLOOD).expect("the scenario is valid");
+    let report = claims::replay_alone("flood.toml", 1, &lab, &lab_claims);
+    let failed_claims: Vec<&str> = report.failed.iter().map(|failure| failure.claimed.as_str()).collect();
     let expected = [
         "at 10000 ms: every promise holds",
         "that its poster is at 10000 ms",
         "that its solution reaches the goals",
-        "that the challenge takes some doing",
+        "that the reader has to do something",
     ];
-    assert_eq!(told, expected);
+    assert_eq!(failed_claims, expected);
     for failure in &report.failed {
         assert!(failure.found.starts_with("the run stopped at 41"), "{failure}");
     }
 }
 
 #[test]
-fn what_holds_by_luck_has_to_say_so_and_nothing_else_may() {
-    let mut course = course();
+fn missing_and_unnecessary_by_luck_marks_are_reported() {
+    let mut course = fixture_course();
     let lessons = course.parts.iter_mut().flat_map(|part| &mut part.entries).filter_map(|entry| entry.lesson.as_mut());
     let mut blocks = lessons.flat_map(|lesson| &mut lesson.page.body);
-    let Some(Block::Lab(split)) = blocks.find(|block| matches!(block, Block::Lab(_))) else { panic!("there is a lab") };
-    // Who leads first is luck. That nobody leads at once is not.
-    let luck = || Predicate::LeaderIn(vec!["A".to_owned()]);
-    let rule = || Predicate::NoLeaderFor(SpanText(Span(1)));
+    let Some(Block::Lab(split)) = blocks.find(|block| matches!(block, Block::Lab(_))) else {
+        panic!("the fixture has no lab")
+    };
+    // The first leader depends on the seed, but every run starts without one.
+    let lucky = || Predicate::LeaderIn(vec!["A".to_owned()]);
+    let certain = || Predicate::NoLeaderFor(SpanText(Span(1)));
     let claim = |(line, that, by_luck)| Claim { at: Time(2_900_000), that, by_luck, line };
-    split.claims = [(1, luck(), true), (2, luck(), false), (3, rule(), true), (4, rule(), false)].map(claim).into();
-    let judged = claims::replay_with_seeds(course.pages(), &claims::SEEDS);
-    let told: Vec<String> = judged.failed.iter().map(ToString::to_string).collect();
-    assert_eq!((judged.judged, judged.excused, told.len()), (6, 2, 2), "{told:#?}");
-    assert!(told[0].contains(":2: lab split: claimed at 2900 ms: one of A leads; holds with "), "{told:?}");
-    assert!(told[1].ends_with("holds with all 30 seeds: leave out `by_luck`"), "{told:?}");
-    let few = claims::replay_with_seeds(course.pages(), &(0..2));
-    assert!(few.failed.iter().all(|unlucky| unlucky.line == 2), "two seeds are too few to do without an excuse");
+    split.claims =
+        [(1, lucky(), true), (2, lucky(), false), (3, certain(), true), (4, certain(), false)].map(claim).into();
+    let report = claims::replay_with_seeds(course.pages(), &claims::SEEDS);
+    let messages: Vec<String> = report.failed.iter().map(ToString::to_string).collect();
+    assert_eq!((report.judged, report.excused, messages.len()), (6, 2, 2), "{messages:#?}");
+    assert!(messages[0].contains(":2: lab split: claimed at 2900 ms: one of A leads; holds with "), "{messages:?}");
+    assert!(messages[1].ends_with("holds with all 30 seeds: leave out `by_luck`"), "{messages:?}");
+    let two_seed_report = claims::replay_with_seeds(course.pages(), &(0..2));
+    assert!(
+        two_seed_report.failed.iter().all(|failure| failure.line == 2),
+        "two seeds can't show that a mark is unnecessary"
+    );
 }
 
 #[test]
-fn a_challenge_that_nobody_can_lose_or_that_its_solution_cannot_win_is_told() {
-    let course = course();
-    let lesson = course.lesson("leaders").expect("it is written");
-    let mut block = lesson.page.lab("challenge").expect("the second lab").clone();
+fn a_challenge_that_is_unsolved_or_solves_itself_is_reported() {
+    let course = fixture_course();
+    let lesson = course.lesson("leaders").expect("the lesson exists");
+    let mut block = lesson.page.lab("challenge").expect("the lab exists").clone();
     assert_eq!(claims::replay_lab("x.md", &block).failed, []);
-    let challenge = block.lab.challenge.as_mut().expect("it is a challenge");
+    let challenge = block.lab.challenge.as_mut().expect("the lab has a challenge");
     challenge.solution.clear();
-    let told = claims::replay_lab("x.md", &block).failed;
-    assert_eq!(told.len(), 1, "{told:?}");
-    assert_eq!(told[0].claimed, "that its solution reaches the goals");
-    let challenge = block.lab.challenge.as_mut().expect("it is a challenge");
+    let failures = claims::replay_lab("x.md", &block).failed;
+    assert_eq!(failures.len(), 1, "{failures:?}");
+    assert_eq!(failures[0].claimed, "that its solution reaches the goals");
+    let challenge = block.lab.challenge.as_mut().expect("the lab has a challenge");
     challenge.goals[0].goal = Goal::Reach(Predicate::Leaders(1));
-    let told = claims::replay_lab("x.md", &block).failed;
-    assert_eq!(told.len(), 1, "{told:?}");
-    assert_eq!(told[0].found, "the goals are reached by doing nothing");
+    let failures = claims::replay_lab("x.md", &block).failed;
+    assert_eq!(failures.len(), 1, "{failures:?}");
+    assert_eq!(failures[0].found, "the goals are reached by doing nothing");
 }
 
 #[test]
 fn a_file_needs_only_a_protocol_and_nodes() {
-    let all = ["'A'", "'B'", "'C'", "'D'", "'E'"];
+    let names = ["'A'", "'B'", "'C'", "'D'", "'E'"];
     for protocol in registry::ProtocolConfig::KEYWORDS {
         let assigns_roles = ["load", "programs"].contains(protocol);
-        for nodes in if assigns_roles { 1..=5 } else { 3..=3 } {
-            let file = format!("protocol = '{protocol}'\nnodes = [{}]", all[..nodes].join(", "));
+        for node_count in if assigns_roles { 1..=5 } else { 3..=3 } {
+            let file = format!("protocol = '{protocol}'\nnodes = [{}]", names[..node_count].join(", "));
             let (lab, _) =
                 course::lab_file::parse("file.toml", &file).unwrap_or_else(|problems| panic!("{file}: {problems:?}"));
-            let mut run = lab.scenario.start().expect("it runs");
+            let mut run = lab.scenario.start().expect("the scenario is valid");
             run.seek(run.end_time());
             let headline = run.headline().map(|headline| headline.text).unwrap_or_default();
             assert!(
@@ -167,12 +182,12 @@ fn a_false_claim_after_a_missed_message_says_when_the_action_would_hit() {
             { time = "20ms", do = { drop_message = { kind = "vote" } } },
         ]
         claim = [{ at = "100ms", that = { leaders = 0 } }]"#;
-    let found = |file: &str| {
+    let failure_message = |file: &str| {
         let (lab, claims) = course::lab_file::parse("lab.toml", file).unwrap();
         claims::replay_claims("lab.toml", &lab, &claims).failed.pop().map(|failure| failure.found)
     };
-    let told = found(file).unwrap();
-    assert!(told.starts_with("the action at 20 ms missed"), "{told}");
-    let (_, rest) = told.split_once("It would hit with `").expect(&told);
-    assert_eq!(found(&file.replace("time = \"20ms\"", rest.split('`').next().unwrap())), None, "{told}");
+    let message = failure_message(file).unwrap();
+    assert!(message.starts_with("the action at 20 ms missed"), "{message}");
+    let (_, rest) = message.split_once("It would hit with `").expect(&message);
+    assert_eq!(failure_message(&file.replace("time = \"20ms\"", rest.split('`').next().unwrap())), None, "{message}");
 }

@@ -1,13 +1,13 @@
 //! A lab that is written as TOML reads back unchanged.
 
 use labs::Lab;
-use labs::write::{Heading, lab_toml};
+use labs::toml_writer::{Heading, lab_toml};
 use protocol_raft::RaftConfig;
 use registry::ProtocolConfig;
 use registry::random;
 use sim::{Action, By, ClockChange, Network, ProcessId, Scheduled, Target, Time};
 
-const HEADING: Heading<'_> = Heading {
+const HEADER: Heading<'_> = Heading {
     id: "found",
     title: "Found by \"hunt\"",
     caption: "Line one.\nLine two: C:\\.",
@@ -15,37 +15,37 @@ const HEADING: Heading<'_> = Heading {
     remark: "Seed 7 breaks election safety.\n\nIt was shrunk.",
 };
 
-fn read(toml: &str) -> Lab {
-    let read = course::lab_file::parse("found.toml", toml).unwrap_or_else(|problems| {
-        let told: Vec<String> = problems.iter().map(ToString::to_string).collect();
-        panic!("{}\n{toml}", told.join("\n"))
+fn parse_lab(toml: &str) -> Lab {
+    let (lab, _claims) = course::lab_file::parse("found.toml", toml).unwrap_or_else(|problems| {
+        let messages: Vec<String> = problems.iter().map(ToString::to_string).collect();
+        panic!("{}\n{toml}", messages.join("\n"))
     });
-    read.0
+    lab
 }
 
 #[test]
-fn every_scenario_reads_back_as_it_was() {
-    for (name, number) in
-        ProtocolConfig::NAMES.iter().flat_map(|name| model::testing::seeds(1_000).map(move |n| (name, n)))
+fn random_scenarios_round_trip_as_toml_and_as_codes() {
+    for (protocol, seed) in
+        ProtocolConfig::NAMES.iter().flat_map(|protocol| model::testing::seeds(1_000).map(move |seed| (protocol, seed)))
     {
-        let scenario = random::scenario(name, number);
-        assert_eq!(scenario.validate(), Ok(()), "{name} {number} can be run");
-        let toml = lab_toml(&scenario, &HEADING);
-        assert_eq!(read(&toml).scenario, scenario, "{name} {number}\n{toml}");
-        let code = labs::encode_run(&scenario, Time(number));
-        assert_eq!(labs::decode_run(&code), Ok((scenario, Time(number))), "{name} {number} as a link");
+        let scenario = random::scenario(protocol, seed);
+        assert_eq!(scenario.validate(), Ok(()), "{protocol} {seed} should be valid");
+        let toml = lab_toml(&scenario, &HEADER);
+        assert_eq!(parse_lab(&toml).scenario, scenario, "{protocol} {seed}\n{toml}");
+        let code = labs::encode_run(&scenario, Time(seed));
+        assert_eq!(labs::decode_run(&code), Ok((scenario, Time(seed))), "{protocol} {seed} as a link");
     }
 }
 
 #[test]
-fn the_heading_reads_back_as_it_was() {
-    let lab = read(&lab_toml(&random::scenario("raft", 1), &HEADING));
-    assert_eq!((&*lab.id, &*lab.title, &*lab.caption), (HEADING.id, HEADING.title, HEADING.caption));
-    assert_eq!(lab.poster, HEADING.poster);
+fn the_header_round_trips() {
+    let lab = parse_lab(&lab_toml(&random::scenario("raft", 1), &HEADER));
+    assert_eq!((&*lab.id, &*lab.title, &*lab.caption), (HEADER.id, HEADER.title, HEADER.caption));
+    assert_eq!(lab.poster, HEADER.poster);
 }
 
 #[test]
-fn a_lab_is_written_to_be_read_by_people() {
+fn the_toml_looks_handwritten() {
     let mut scenario = random::scenario("raft", 0);
     scenario.nodes = ["A", "B", "C"].map(str::to_owned).to_vec();
     scenario.clients = Vec::new();
@@ -54,13 +54,13 @@ fn a_lab_is_written_to_be_read_by_people() {
     scenario.network = Network::default();
     scenario.protocol = ProtocolConfig::Raft(RaftConfig { pre_vote: true, ..RaftConfig::default() });
     let step = |ms: u64, by, action| Scheduled { at: Time(ms * 1_000), by, action };
-    let b = || Target::Process(ProcessId(1));
+    let node_b = || Target::Process(ProcessId(1));
     scenario.script = vec![
         step(1_000, By::Lesson, Action::Isolate(Target::Role { role: "leader".into(), nth: 0 })),
-        step(1_250, By::Reader, Action::SetClock { who: b(), change: ClockChange::Step(-2_000_000) }),
+        step(1_250, By::Reader, Action::SetClock { who: node_b(), change: ClockChange::Step(-2_000_000) }),
     ];
     assert_eq!(
-        lab_toml(&scenario, &HEADING),
+        lab_toml(&scenario, &HEADER),
         r#"# Seed 7 breaks election safety.
 #
 # It was shrunk.

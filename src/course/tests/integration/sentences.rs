@@ -1,4 +1,5 @@
-//! Every lab with each of its controls and with random faults: what is said of the run is held against its state.
+//! Runs every lab with each of its controls and with random faults, and checks the generated sentences against the
+//! state.
 
 use std::collections::BTreeMap;
 
@@ -10,26 +11,73 @@ use model::view::{Role, Status, View};
 use registry::{Run, Scenario};
 use sim::{By, Span, Time};
 
-/// With how many schedules of faults each lab is run, and at how many moments of each run the headline is read.
-const SEEDS: u64 = 3;
-const MOMENTS: u64 = 60;
-/// How long a headline may lag behind the state: the one before it has to be read first.
-const LAG: Span = Span::from_millis(150);
+use crate::common::COURSE;
 
-fn attribute<'a>(html: &'a str, name: &str) -> impl Iterator<Item = &'a str> {
+/// The number of random fault schedules per lab.
+const SEED_COUNT: u64 = 3;
+/// The number of times per run at which the headline is checked.
+const SAMPLE_COUNT: u64 = 60;
+/// A headline may lag this far behind the state, which gives readers time for the previous one.
+const LAG_MAX: Span = Span::from_millis(150);
+
+const PLURAL_NOUNS: &[&str] = &[
+    "entries",
+    "votes",
+    "requests",
+    "places",
+    "orders",
+    "shops",
+    "machines",
+    "servers",
+    "lanes",
+    "links",
+    "likes",
+    "connections",
+    "operations",
+    "pieces",
+    "writes",
+    "calls",
+    "visitors",
+    "updates",
+    "copies",
+    "people",
+    "keys",
+    "nodes",
+];
+/// After these words, a number is an id or a value rather than a count.
+const WORDS_BEFORE_IDS: &[&str] = &["term", "order", "entry", "lock", "=", "+", "epoch"];
+/// Signs of leaked debug output, or of a badly filled template.
+const FORBIDDEN_FRAGMENTS: &[&str] = &[
+    "  ",
+    "Some(",
+    "{",
+    " ,",
+    "..",
+    "?",
+    " none is",
+    " none and",
+    " of 1 are",
+    "Only 1 of 2 have",
+    " | ",
+    "undo:",
+    "he reader",
+];
+
+fn attribute_values<'a>(html: &'a str, name: &str) -> impl Iterator<Item = &'a str> {
     let start = format!(" {name}=\"");
     html.split(&start).skip(1).filter_map(|rest| rest.split('"').next()).collect::<Vec<_>>().into_iter()
 }
 
-/// The run after a press on a control whose steps are written so (see `viz::live::prose`).
-fn pressed(own: &Scenario, mut now: Time, steps: &str) -> Option<Scenario> {
-    let mut scenario = own.clone();
+/// Returns the scenario after a press on a control. For the syntax of `steps`, see `viz::live::prose`.
+fn press_control(original: &Scenario, mut now: Time, steps: &str) -> Option<Scenario> {
+    let mut scenario = original.clone();
     for step in steps.split(' ') {
         match step.split_at_checked(1)? {
             ("@", at) => now = Time(at.parse().ok()?),
             ("+", span) => now += Span(span.parse().ok()?),
             ("=", setting) => {
-                setting.split_once('=').and_then(|(key, value)| dials::set(&mut scenario, key, value).ok())?;
+                let (key, value) = setting.split_once('=')?;
+                dials::set(&mut scenario, key, value).ok()?;
             }
             ("!", _) => {}
             _ => scenario.script.push(Scheduled { at: now, by: By::Reader, action: labs::decode_act(step).ok()? }),
@@ -39,28 +87,29 @@ fn pressed(own: &Scenario, mut now: Time, steps: &str) -> Option<Scenario> {
     Some(scenario)
 }
 
-/// The lab's own run, one for each value of each control in its row and in the text, and some with random faults.
-fn variants(page: &Page, block: &LabBlock) -> Vec<Scenario> {
-    let (own, mine) = (&block.lab.scenario, format!("{}\"", block.lab.id));
-    let text = page.body.iter().filter_map(|block| if let Block::Html(html) = block { Some(html) } else { None });
-    let controls = text
+/// Returns the lab's scenario, one for each value of each of its controls, some with random faults, and the solution.
+fn scenario_variants(page: &Page, block: &LabBlock) -> Vec<Scenario> {
+    let original = &block.lab.scenario;
+    let lab_id_prefix = format!("{}\"", block.lab.id);
+    let prose = page.body.iter().filter_map(|block| if let Block::Html(html) = block { Some(html) } else { None });
+    let controls = prose
         .chain([&block.row])
         .flat_map(|html| html.split(" data-evidence=\""))
-        .filter(|html| html.starts_with(&mine));
-    let mut all = vec![own.clone()];
+        .filter(|html| html.starts_with(&lab_id_prefix));
+    let mut scenarios = vec![original.clone()];
     for control in controls {
-        let values =
-            attribute(control, "data-value").chain(attribute(control, "data-values").flat_map(|all| all.split(',')));
-        all.extend(values.filter_map(|value| match attribute(control, "data-key").next() {
-            Some(key) => pressed(own, Time::ZERO, &format!("={key}={value}")),
-            None => pressed(own, block.lab.poster, value),
+        let values = attribute_values(control, "data-value")
+            .chain(attribute_values(control, "data-values").flat_map(|list| list.split(',')));
+        scenarios.extend(values.filter_map(|value| match attribute_values(control, "data-key").next() {
+            Some(key) => press_control(original, Time::ZERO, &format!("={key}={value}")),
+            None => press_control(original, block.lab.poster, value),
         }));
     }
-    let options = Options { faults: 8, mix: Mix::of(Kind::all()), until: own.until, ..Options::default() };
-    all.extend((0..SEEDS).map(|seed| stage(own, seed, &options)));
-    all.extend(block.lab.solved());
+    let options = Options { faults: 8, mix: Mix::of(Kind::all()), until: original.until, ..Options::default() };
+    scenarios.extend((0..SEED_COUNT).map(|seed| stage(original, seed, &options)));
+    scenarios.extend(block.lab.solved());
     let mut distinct = Vec::new();
-    for scenario in all {
+    for scenario in scenarios {
         if !distinct.contains(&scenario) {
             distinct.push(scenario);
         }
@@ -68,78 +117,36 @@ fn variants(page: &Page, block: &LabBlock) -> Vec<Scenario> {
     distinct
 }
 
-/// What is wrong with the words of a sentence, whatever the state is.
-fn garbled(text: &str, protocol: &str) -> Option<&'static str> {
+/// Finds mistakes that don't depend on the state, such as `1 votes` or leaked debug output.
+fn find_wording_mistake(text: &str, protocol: &str) -> Option<&'static str> {
     let words: Vec<&str> = text.split(' ').map(|word| word.trim_end_matches([',', '.', ':', ';'])).collect();
-    let nouns = [
-        "entries",
-        "votes",
-        "requests",
-        "places",
-        "orders",
-        "shops",
-        "machines",
-        "servers",
-        "lanes",
-        "links",
-        "likes",
-        "connections",
-        "operations",
-        "pieces",
-        "writes",
-        "calls",
-        "visitors",
-        "updates",
-        "copies",
-        "people",
-        "keys",
-        "nodes",
-    ];
-    let is_miscounted = |three: &[&str]| {
-        let counts =
-            !["of", "term", "order", "entry", "lock", "=", "+", "epoch"].contains(&three[0]) || three[0] == "of";
-        counts && three[1] == "1" && nouns.contains(&three[2])
+    let is_miscounted = |window: &[&str]| match window {
+        [before, "1", noun] => !WORDS_BEFORE_IDS.contains(before) && PLURAL_NOUNS.contains(noun),
+        _ => false,
     };
     let padded = [&[""], &words[..]].concat();
     if padded.windows(3).any(is_miscounted) {
-        return Some("one of a plural");
+        return Some("a plural after 1");
     }
-    if [
-        "  ",
-        "Some(",
-        "{",
-        " ,",
-        "..",
-        "?",
-        " none is",
-        " none and",
-        " of 1 are",
-        "Only 1 of 2 have",
-        " | ",
-        "undo:",
-        "he reader",
-    ]
-    .iter()
-    .any(|odd| text.contains(odd))
-    {
+    if FORBIDDEN_FRAGMENTS.iter().any(|fragment| text.contains(fragment)) {
         return Some("not a sentence");
     }
-    let raw: &[&str] = match protocol {
+    let internal_terms: &[&str] = match protocol {
         "programs" => &[" from orders", " from requests", " to orders", "orders + ", "policy/"],
         "merge" => &[" to visitors", " from places", "visitors + ", "places − ", "visitors is", "places is"],
         "coordination" => &[", else "],
         "fleet" => &[" ms", "to write policy/"],
         _ => &[],
     };
-    raw.iter().any(|raw| text.contains(raw)).then_some("not in the story's terms")
+    internal_terms.iter().any(|term| text.contains(term)).then_some("not in the story's terms")
 }
 
-/// What a headline says of the present that is not so.
-fn untrue(text: &str, view: &View) -> Option<&'static str> {
-    let has = |words: &str| text.starts_with(words) || text.contains(&[" ", words].concat());
+/// Returns the phrase in a headline that is false in `view`, if any.
+fn find_false_phrase(text: &str, view: &View) -> Option<&'static str> {
+    let contains = |words: &str| text.starts_with(words) || text.contains(&[" ", words].concat());
     let leads = |node: &model::view::NodeView| node.role == Role::Leader && node.status != Status::Down;
     for node in &view.nodes {
-        let says = |what: &str| has(&[&node.name, what].concat());
+        let says_of_node = |phrase: &str| contains(&[&node.name, phrase].concat());
         let checks = [
             (" is down", node.status == Status::Down),
             (" is paused", node.status == Status::Paused),
@@ -151,20 +158,20 @@ fn untrue(text: &str, view: &View) -> Option<&'static str> {
             (" still leads", leads(node)),
             (" is primary now", leads(node)),
         ];
-        if let Some((what, _)) = checks.into_iter().find(|(what, holds)| says(what) && !holds) {
-            return Some(what);
+        if let Some((phrase, _)) = checks.into_iter().find(|(phrase, holds)| says_of_node(phrase) && !holds) {
+            return Some(phrase);
         }
     }
-    let anybody_leads = view.nodes.iter().any(|node| leads(node) && node.status == Status::Up);
+    let has_leader = view.nodes.iter().any(|node| leads(node) && node.status == Status::Up);
     let is_cut = view.links.iter().any(|link| link.a_to_b_cut || link.b_to_a_cut);
-    [("Nobody leads", !anybody_leads), ("network is whole", !is_cut)]
+    [("Nobody leads", !has_leader), ("network is whole", !is_cut)]
         .into_iter()
-        .find(|(what, holds)| has(what) && !holds)
-        .map(|(what, _)| what)
+        .find(|(phrase, holds)| contains(phrase) && !holds)
+        .map(|(phrase, _)| phrase)
 }
 
-/// What a headline says that the figures and the scene beside it contradict.
-fn contradicted(text: &str, run: &Run) -> Option<&'static str> {
+/// Checks a headline against the figures and the scene next to it.
+fn find_contradiction(text: &str, run: &Run) -> Option<&'static str> {
     let has_failed = |client: &model::view::ClientView| client.failed_ops + client.timed_out_ops > 0;
     if text == model::headline::NO_FAILURES_HEADLINE && run.brief_view().clients.iter().any(has_failed) {
         return Some("the clients' counts");
@@ -174,7 +181,7 @@ fn contradicted(text: &str, run: &Run) -> Option<&'static str> {
         && matches!(run.protocol().name(), "app" | "backup" | "clocks" | "quorum" | "regions")
         && run.brief_view().clients.iter().any(|client| text.starts_with(&format!("{} ", client.name)))
     {
-        return Some("a person is no \"it\"");
+        return Some("a person is called \"it\"");
     }
     let summary = run.summary();
     let is_down = summary.items.iter().find(|item| item.title == "Service").map(|item| item.summary == "down");
@@ -183,60 +190,71 @@ fn contradicted(text: &str, run: &Run) -> Option<&'static str> {
     {
         return Some("the service's state");
     }
-    let stated = |figure: &&model::view::Figure| text.starts_with(&format!("“{}” is ", figure.name));
-    let figure = summary.figures.iter().find(stated)?;
+    let is_quoted = |figure: &&model::view::Figure| text.starts_with(&format!("“{}” is ", figure.name));
+    let figure = summary.figures.iter().find(is_quoted)?;
     (!text.contains(&format!("” is {},", figure.value))).then_some("a figure")
 }
 
-/// Each fault of a run's sentences, with an example.
-fn faults(scenario: &Scenario, found: &mut impl FnMut(&'static str, &str, Time)) {
+/// Calls `on_mistake` with the kind of mistake, the sentence and its time.
+fn check_sentences(scenario: &Scenario, on_mistake: &mut impl FnMut(&'static str, &str, Time)) {
     let Ok(mut run) = scenario.start() else { return };
     let protocol = scenario.protocol.name();
-    for at in (1..=MOMENTS).map(|nth| Time(scenario.until.0 * nth / MOMENTS)) {
+    for at in (1..=SAMPLE_COUNT).map(|index| Time(scenario.until.0 * index / SAMPLE_COUNT)) {
         run.seek(at);
         let Some(headline) = run.headline() else { continue };
-        let wrong = |run: &Run| untrue(&headline.text, &run.brief_view()).or_else(|| contradicted(&headline.text, run));
-        let mut fault = garbled(&headline.text, protocol);
-        if let Some(what) = wrong(&run).filter(|_| at + LAG <= scenario.until) {
-            run.seek(at + LAG);
-            let stands = run.headline().is_some_and(|later| later.text == headline.text);
-            fault = fault.or((stands && wrong(&run).is_some()).then_some(what));
+        let check_against_state = |run: &Run| {
+            find_false_phrase(&headline.text, &run.brief_view()).or_else(|| find_contradiction(&headline.text, run))
+        };
+        let mut mistake = find_wording_mistake(&headline.text, protocol);
+        if let Some(kind) = check_against_state(&run).filter(|_| at + LAG_MAX <= scenario.until) {
+            run.seek(at + LAG_MAX);
+            let is_still_shown = run.headline().is_some_and(|later| later.text == headline.text);
+            if is_still_shown && check_against_state(&run).is_some() {
+                mistake.get_or_insert(kind);
+            }
         }
-        if let Some(what) = fault {
-            found(what, &headline.text, at);
+        if let Some(kind) = mistake {
+            on_mistake(kind, &headline.text, at);
         }
     }
     for event in run.notable_events(Time::ZERO, scenario.until) {
-        // What is done from outside is told in the simulator's own units.
+        // External actions are described in the simulator's units, not the story's.
         let protocol = if protocol == "fleet" && event.cause.is_none() { "" } else { protocol };
-        if let Some(what) = garbled(&event.text, protocol) {
-            found(what, &event.text, event.at);
+        if let Some(kind) = find_wording_mistake(&event.text, protocol) {
+            on_mistake(kind, &event.text, event.at);
         }
     }
 }
 
 #[test]
 fn no_sentence_is_false_or_garbled_whatever_is_done_to_a_lab() {
-    let (mut found, mut runs) = (BTreeMap::new(), 0);
-    for page in crate::common::COURSE.pages() {
+    let mut examples = BTreeMap::new();
+    let mut run_count = 0;
+    for page in COURSE.pages() {
         for block in page.labs() {
-            for (nth, scenario) in variants(page, block).iter().enumerate() {
-                runs += 1;
-                faults(scenario, &mut |what, text, at| {
-                    let example = || format!("{} (run {nth}) at {at}: {text} [{}]", block.lab.id, what.trim());
-                    found.entry((&block.lab.id, what)).or_insert_with(example);
+            for (index, scenario) in scenario_variants(page, block).iter().enumerate() {
+                run_count += 1;
+                check_sentences(scenario, &mut |kind, text, at| {
+                    let example = || format!("{} (run {index}) at {at}: {text} [{}]", block.lab.id, kind.trim());
+                    examples.entry((&block.lab.id, kind)).or_insert_with(example);
                 });
             }
         }
     }
-    assert!(runs > 700, "only {runs} runs: the controls are not found");
-    assert!(found.is_empty(), "{}", found.into_values().collect::<Vec<_>>().join("\n"));
+    assert!(run_count > 700, "only {run_count} runs: the controls were probably not found");
+    assert!(examples.is_empty(), "{}", examples.into_values().collect::<Vec<_>>().join("\n"));
 }
 
 #[test]
-fn the_rules_catch_what_they_are_for() {
-    assert_eq!(garbled("A has 1 places left.", "merge"), Some("one of a plural"));
-    assert_eq!(garbled("You ask Ben to take 1 from requests.", "programs"), Some("not in the story's terms"));
-    let view = crate::common::COURSE.home.page.labs().next().unwrap().lab.scenario.start().unwrap().view();
-    assert_eq!([untrue("A is down, so B waits.", &view), untrue("Nobody leads.", &view)], [Some(" is down"), None]);
+fn the_checks_catch_known_mistakes() {
+    assert_eq!(find_wording_mistake("A has 1 places left.", "merge"), Some("a plural after 1"));
+    assert_eq!(
+        find_wording_mistake("You ask Ben to take 1 from requests.", "programs"),
+        Some("not in the story's terms")
+    );
+    let view = COURSE.home.page.labs().next().unwrap().lab.scenario.start().unwrap().view();
+    assert_eq!(
+        [find_false_phrase("A is down, so B waits.", &view), find_false_phrase("Nobody leads.", &view)],
+        [Some(" is down"), None]
+    );
 }

@@ -1,4 +1,4 @@
-//! The course of this repository, read. `cargo xtask test` replays its claims in a step of their own.
+//! The structure of the stock course. `cargo xtask test` replays its claims in a separate step.
 
 use course::{Page, Predict};
 
@@ -7,18 +7,22 @@ use crate::common::COURSE;
 #[test]
 fn the_course_reads_without_a_problem() {
     let course = &*COURSE;
-    assert_eq!(course.entries().count(), 28, "twenty-eight lessons are planned");
-    assert!(course.lesson("electing-a-leader").is_some(), "the first lesson is written");
+    assert_eq!(course.entries().count(), 28, "the course lists 28 lessons");
+    assert!(course.lesson("electing-a-leader").is_some(), "a known lesson is missing");
     assert_eq!(course.home.page.labs().count(), 1, "the home page has one lab");
 }
 
 #[test]
-fn no_letter_is_a_good_guess() {
+fn no_answer_position_is_a_good_guess() {
     let course = &*COURSE;
     let answers: Vec<usize> = course.pages().flat_map(Page::predicts).map(Predict::answer_shown).collect();
-    for place in 0..5 {
-        let right = answers.iter().filter(|answer| **answer == place).count();
-        assert!(right * 5 <= answers.len() * 2, "choice {place} is right in {right} of {} questions", answers.len());
+    for position in 0..5 {
+        let right_count = answers.iter().filter(|answer| **answer == position).count();
+        assert!(
+            right_count * 5 <= answers.len() * 2,
+            "choice {position} is right in {right_count} of {} questions",
+            answers.len()
+        );
     }
 }
 

@@ -18,41 +18,48 @@ const SWAPS: [(&str, &str); 11] = [
 
 /// Returns each mutant's name and source.
 pub(super) fn mutants(source: &str) -> Vec<(String, String)> {
-    let (lines, mut function) = (source.lines().collect::<Vec<_>>(), "");
-    let mut all = with_a_field_lost(source);
-    for (nth, line) in lines.iter().enumerate() {
+    let lines = source.lines().collect::<Vec<_>>();
+    let mut function = "";
+    let mut results = lost_field_mutants(source);
+    for (index, line) in lines.iter().enumerate() {
         let code = line.split("//").next().unwrap_or_default().trim();
         function = code.strip_prefix("fn ").and_then(|rest| rest.split('(').next()).unwrap_or(function);
-        for (change, mutated) in mutations(code) {
-            let source = [&lines[..nth], &[&*mutated], &lines[nth + 1..]].concat().join("\n");
-            all.push((format!("{function}: {change}"), source));
+        for (change, mutated) in mutate_line(code) {
+            let source = [&lines[..index], &[&*mutated], &lines[index + 1..]].concat().join("\n");
+            results.push((format!("{function}: {change}"), source));
         }
     }
-    all
+    results
 }
 
 /// Returns a mutant for each field on disk, in which a restart resets it.
-fn with_a_field_lost(source: &str) -> Vec<(String, String)> {
+fn lost_field_mutants(source: &str) -> Vec<(String, String)> {
     let fields = source.split("this.disk.").skip(1).filter_map(|rest| rest.split(|c: char| !c.is_alphabetic()).next());
-    let start = source.split_once("fn on_start() {").and_then(|(_, rest)| rest.split("\n}").next()).unwrap_or_default();
+    let on_start_body =
+        source.split_once("fn on_start() {").and_then(|(_, rest)| rest.split("\n}").next()).unwrap_or_default();
     let mutant = |field| {
         let assignment = format!("this.disk.{field} = ");
-        let initial = start.split_once(&assignment).and_then(|(_, rest)| rest.split(';').next()).unwrap_or("()");
-        let others = source.replace(&format!("fn on_start() {{{start}\n}}"), "");
-        (format!("a restart loses `{field}`"), format!("fn on_start() {{{start}\n{assignment}{initial};\n}}\n{others}"))
+        let initial =
+            on_start_body.split_once(&assignment).and_then(|(_, rest)| rest.split(';').next()).unwrap_or("()");
+        let other_functions = source.replace(&format!("fn on_start() {{{on_start_body}\n}}"), "");
+        (
+            format!("a restart loses `{field}`"),
+            format!("fn on_start() {{{on_start_body}\n{assignment}{initial};\n}}\n{other_functions}"),
+        )
     };
     fields.collect::<BTreeSet<_>>().into_iter().map(mutant).collect()
 }
 
-/// Returns the changes to a line, each in words and as code.
-fn mutations(code: &str) -> Vec<(String, String)> {
-    let mut all = Vec::new();
+/// Returns a description and the new code for each mutation of a line.
+fn mutate_line(code: &str) -> Vec<(String, String)> {
+    let mut results = Vec::new();
     let mut replace = |old: &str, new: &str| {
         let change = if new.is_empty() { format!("without `{old}`") } else { format!("`{old}` becomes `{new}`") };
-        all.push((change, code.replacen(old, new, 1)));
+        results.push((change, code.replacen(old, new, 1)));
     };
     let condition = code.trim_start_matches("} else ").strip_prefix("if ").and_then(|rest| rest.split(" {").next());
-    let checks: Vec<&str> = condition.iter().flat_map(|it| it.split(" || ")).flat_map(|it| it.split(" && ")).collect();
+    let checks: Vec<&str> =
+        condition.iter().flat_map(|operand| operand.split(" || ")).flat_map(|operand| operand.split(" && ")).collect();
     for check in &checks {
         replace(check, "true");
         replace(check, "false");
@@ -65,5 +72,5 @@ fn mutations(code: &str) -> Vec<(String, String)> {
             replace(part, &part.replacen(old, new, 1));
         }
     }
-    all
+    results
 }

@@ -1,4 +1,4 @@
-//! The meters behind the charts and figures of a system under load.
+//! Recounts the metrics behind the charts and figures of a system under load.
 
 use std::collections::BTreeMap;
 
@@ -8,72 +8,97 @@ use sim::{Span, Time};
 
 use super::{Moment, count, for_each_moment, number_after};
 
-/// Counts, for each window, the requests that were answered in time, answered late, refused, and given up.
-fn outcomes(moment: &Moment<'_>, windows: usize, timeout: Span, deadline: Option<Span>) -> Vec<[u32; 4]> {
-    let mut requests: BTreeMap<_, (Time, Time, usize)> = BTreeMap::new();
-    for event in
-        moment.events.iter().filter(|it| it.process.is_some_and(|who| who.index() >= moment.scenario.nodes.len()))
-    {
-        let Some(key) = number_after(&event.text, " request ").zip(event.process) else { continue };
-        let (sent_at, ended_at, outcome) = requests.entry(key).or_insert((event.at, event.at + timeout, 3));
-        if event.text.contains(" receives ") && event.at < *ended_at {
-            let is_late = deadline.is_some_and(|deadline| event.at.since(*sent_at) > deadline);
-            (*ended_at, *outcome) = (event.at, if event.text.contains(" answer ") { usize::from(is_late) } else { 2 });
+#[derive(Clone, Copy)]
+enum Outcome {
+    InTime,
+    Late,
+    Refused,
+    TimedOut,
+}
+
+struct Request {
+    sent_at: Time,
+    ended_at: Time,
+    outcome: Outcome,
+}
+
+/// Counts the requests that end in each metrics window, indexed by [`Outcome`].
+fn count_outcomes(moment: &Moment<'_>, window_count: usize, timeout: Span, deadline: Option<Span>) -> Vec<[u32; 4]> {
+    let mut requests = BTreeMap::new();
+    for event in moment.events {
+        let Some(client) = event.process.filter(|id| id.index() >= moment.scenario.nodes.len()) else { continue };
+        let Some(number) = number_after(&event.text, " request ") else { continue };
+        let unanswered = Request { sent_at: event.at, ended_at: event.at + timeout, outcome: Outcome::TimedOut };
+        let request = requests.entry((client, number)).or_insert(unanswered);
+        if event.text.contains(" receives ") && event.at < request.ended_at {
+            request.ended_at = event.at;
+            request.outcome = if !event.text.contains(" answer ") {
+                Outcome::Refused
+            } else if deadline.is_some_and(|deadline| event.at.since(request.sent_at) > deadline) {
+                Outcome::Late
+            } else {
+                Outcome::InTime
+            };
         }
     }
-    let mut counts = vec![[0; 4]; windows];
-    for (_, ended_at, outcome) in requests.into_values() {
-        if let Some(window) = counts.get_mut(usize::try_from(ended_at.0 / METRICS_WINDOW.0).expect("it fits")) {
-            window[outcome] += 1;
+
+    let mut counts = vec![[0; 4]; window_count];
+    for request in requests.into_values() {
+        if let Some(window) = counts.get_mut((request.ended_at.0 / METRICS_WINDOW.0) as usize) {
+            window[request.outcome as usize] += 1;
         }
     }
     counts
 }
 
 #[test]
-fn the_meters_count_the_messages() {
+fn the_metrics_match_the_messages() {
     for_each_moment("load", 10, |moment| {
-        let (ProtocolConfig::Load(config), place) = (&moment.scenario.protocol, &moment.place) else { unreachable!() };
-        let (metrics, workload) = (moment.run.metrics().unwrap(), &config.workload);
+        let ProtocolConfig::Load(config) = &moment.scenario.protocol else { unreachable!() };
+        let context = &moment.context;
+        let metrics = moment.run.metrics().unwrap();
+        let workload = &config.workload;
         let measured_until = Time(metrics.windows.len() as u64 * METRICS_WINDOW.0);
         for (node, name) in metrics.nodes.iter().zip(&moment.scenario.nodes) {
-            let own = moment.events.iter().filter(|it| it.process == Some(node.id) && it.at < measured_until);
-            let calls = count(own.filter(|it| {
+            let events = moment.events_of(node.id).filter(|event| event.at < measured_until);
+            let call_count = count(events.filter(|event| {
                 ["call", "another call", "health check"]
                     .iter()
-                    .any(|kind| it.text.contains(&format!(" receives {kind}")))
+                    .any(|kind| event.text.contains(&format!(" receives {kind}")))
             }));
             assert_eq!(
-                node.windows.iter().map(|it| i64::from(it.calls_received)).sum::<i64>(),
-                calls,
-                "{name} in {place}"
+                node.windows.iter().map(|window| i64::from(window.calls_received)).sum::<i64>(),
+                call_count,
+                "{name} in {context}"
             );
-            moment.assert_figure(&format!("Calls to {name}"), calls);
+            moment.assert_figure(&format!("Calls to {name}"), call_count);
         }
-        // The sentences don't tell the calls of one request apart.
+        // The sentences don't distinguish between several calls for one request.
         if workload.call_config.fan_out > 1
             || workload.call_config.max_retries > 0
-            || metrics.windows.iter().any(|it| it.retries_and_fanout > 0)
+            || metrics.windows.iter().any(|window| window.retries_and_fanout > 0)
         {
             return;
         }
-        let counted = outcomes(moment, metrics.windows.len(), workload.call_config.timeout, workload.response_deadline);
-        for (it, counted) in metrics.windows.iter().zip(&counted) {
+        let counted =
+            count_outcomes(moment, metrics.windows.len(), workload.call_config.timeout, workload.response_deadline);
+        for (window, counted) in metrics.windows.iter().zip(&counted) {
             assert_eq!(
-                [it.answered_in_time, it.answered_late, it.refused_or_failed, it.timed_out],
+                [window.answered_in_time, window.answered_late, window.refused_or_failed, window.timed_out],
                 *counted,
-                "{place}"
+                "{context}"
             );
         }
         let recent = || counted.iter().rev().take(MOVING_AVERAGE_WINDOWS);
-        let (all, failed): (u32, u32) = (recent().flatten().sum(), recent().flat_map(|it| &it[1..]).sum());
-        let percent = i64::from((100 * failed + all / 2) / all.max(1));
+        let total: u32 = recent().flatten().sum();
+        let failed: u32 = recent().flat_map(|[_in_time, others @ ..]| others).sum();
+        let percent = i64::from((100 * failed + total / 2) / total.max(1));
         moment.assert_figure("% failing", percent);
         moment.assert_figure("% failing or late", percent);
-        let headline = moment.run.headline().map(|it| it.text).unwrap_or_default();
+        let headline = moment.run.headline().map(|headline| headline.text).unwrap_or_default();
         assert!(
             !headline.starts_with("In the last") || percent == 0 || headline.contains(&format!(", {percent}%")),
-            "{headline} in {place}"
+            "{headline} in {context}"
         );
     });
 }

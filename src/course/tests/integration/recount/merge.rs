@@ -1,4 +1,4 @@
-//! The true counts beside replicas that merge.
+//! Recounts the true totals that are shown next to replicas that merge.
 
 use std::collections::BTreeMap;
 
@@ -6,13 +6,13 @@ use model::view::scene::{SceneKind, SceneView};
 
 use super::{Moment, for_each_moment, number_after};
 
-/// Returns the amount of each client operation that some replica answered with these words.
-fn amounts(moment: &Moment<'_>, words: &str, request: &str) -> BTreeMap<sim::EventId, i64> {
+/// Finds the replicas' notes about requests of one kind, and returns one amount per client operation.
+fn amounts_by_operation(moment: &Moment<'_>, amount_prefix: &str, request_text: &str) -> BTreeMap<sim::EventId, i64> {
     let history = moment.run.op_history();
-    let notes = moment.events.iter().filter(|it| it.cause.is_some() && !it.text.contains("promise"));
+    let notes = moment.events.iter().filter(|event| event.cause.is_some() && !event.text.contains("promise"));
     let amount = |note: &model::view::EventView| {
-        let amount = number_after(&note.text, words)?;
-        let mut sent = Some(moment.cause(note)).filter(|it| it.text.contains(request))?;
+        let amount = number_after(&note.text, amount_prefix)?;
+        let mut sent = Some(moment.cause(note)).filter(|cause| cause.text.contains(request_text))?;
         while !sent.text.contains(" sends ") {
             sent = moment.cause(sent);
         }
@@ -25,14 +25,15 @@ fn amounts(moment: &Moment<'_>, words: &str, request: &str) -> BTreeMap<sim::Eve
 #[test]
 fn a_person_counts_once_however_many_replicas_were_asked() {
     for_each_moment("merge", 100, |moment| {
-        moment.assert_figure("Really came", amounts(moment, " counts ", "request to count").values().sum());
-        let (admitted, mut refused) =
-            (amounts(moment, " lets ", "request to let"), amounts(moment, " is asked for ", "request to let"));
+        moment
+            .assert_figure("Really came", amounts_by_operation(moment, " counts ", "request to count").values().sum());
+        let admitted = amounts_by_operation(moment, " lets ", "request to let");
+        let mut refused = amounts_by_operation(moment, " is asked for ", "request to let");
         refused.retain(|op, _| !admitted.contains_key(op));
         moment.assert_figure("Inside", admitted.values().sum());
         moment.assert_figure("Turned away", refused.values().sum());
         if let Some(SceneView::Counter(view)) = moment.run.scene(SceneKind::Merge) {
-            let drawn = view.replicas.iter().map(|it| i64::from(it.really_came)).sum();
+            let drawn = view.replicas.iter().map(|replica| i64::from(replica.really_came)).sum();
             moment.assert_figure(if view.limit.is_some() { "Inside" } else { "Really came" }, drawn);
         }
     });

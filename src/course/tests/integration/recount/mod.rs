@@ -1,4 +1,4 @@
-//! Runs labs with random faults, and holds their figures against counts made from the sentences of the trace.
+//! Runs labs with random faults, and checks their figures against independent counts made from the trace's sentences.
 
 mod clients;
 mod fleet;
@@ -10,16 +10,18 @@ mod stores;
 use check::hunt::{Kind, Mix, Options, stage};
 use model::view::EventView;
 use registry::{Run, Scenario};
-use sim::Time;
+use sim::{ProcessId, Time};
+
+use crate::common::COURSE;
 
 /// A run that was played to its end and rewound, with its events up to the cursor.
 struct Moment<'a> {
     run: &'a Run,
     scenario: &'a Scenario,
-    /// The whole trace, so an event's id is its index.
+    /// Unfiltered, so an event's id is its index.
     events: &'a [EventView],
     /// The lab, the seed and the time, for failure messages.
-    place: String,
+    context: String,
 }
 
 impl Moment<'_> {
@@ -29,53 +31,73 @@ impl Moment<'_> {
 
     /// Checks a figure, if the lab has it.
     fn assert_figure(&self, name: &str, expected: i64) {
-        assert_eq!(self.figure(name).unwrap_or(expected), expected, "{name} in {}", self.place);
+        assert_eq!(self.figure(name).unwrap_or(expected), expected, "{name} in {}", self.context);
+    }
+
+    fn events_of(&self, process: ProcessId) -> impl DoubleEndedIterator<Item = &EventView> {
+        self.events.iter().filter(move |event| event.process == Some(process))
+    }
+
+    /// Returns a process's events since its disk was last wiped, newest first.
+    fn events_since_wipe(&self, process: ProcessId) -> impl Iterator<Item = &EventView> {
+        self.events_of(process).rev().take_while(|event| !is_wipe(event))
     }
 
     fn cause(&self, event: &EventView) -> &EventView {
-        &self.events[event.cause.expect("it has a cause").0 as usize]
+        &self.events[event.cause.expect("the event has a cause").0 as usize]
     }
 }
 
 /// Checks three moments of each lab of a protocol, or of random scenarios if the course has none.
-fn for_each_moment(protocol: &str, full_seeds: u64, check: impl Fn(&Moment<'_>)) {
-    let labs = crate::common::COURSE.pages().flat_map(course::Page::labs).map(|block| &block.lab);
-    let mut all: Vec<_> = labs
+fn for_each_moment(protocol: &str, seed_count: u64, check: impl Fn(&Moment<'_>)) {
+    let labs = COURSE.pages().flat_map(course::Page::labs).map(|block| &block.lab);
+    let mut scenarios: Vec<_> = labs
         .filter(|lab| lab.scenario.protocol.name() == protocol)
         .map(|lab| (lab.id.clone(), lab.scenario.clone()))
         .collect();
-    if all.is_empty() {
-        all.extend((0..8).map(|nth| (format!("random {protocol} {nth}"), registry::random::scenario(protocol, nth))));
+    if scenarios.is_empty() {
+        scenarios.extend(
+            (0..8).map(|index| (format!("random {protocol} {index}"), registry::random::scenario(protocol, index))),
+        );
     }
     // A lying fsync loses writes without an event that says which.
     let kinds = || Kind::all().filter(|kind| !matches!(kind, Kind::Lie));
-    for (nth, (id, own)) in (0..).zip(&all) {
-        let until = own.until.min(Time(if protocol == "load" { 6_000_000 } else { 15_000_000 }));
+    for (index, (id, original)) in (0..).zip(&scenarios) {
+        let until = original.until.min(Time(if protocol == "load" { 6_000_000 } else { 15_000_000 }));
         let options = Options { faults: 12, mix: Mix::of(kinds()), until, ..Options::default() };
-        for seed in model::testing::seeds(full_seeds).map(|seed| 100 * seed + nth) {
-            let scenario = stage(own, seed, &options);
+        for seed in model::testing::seeds(seed_count).map(|seed| 100 * seed + index) {
+            let scenario = stage(original, seed, &options);
             let mut run = scenario.start().expect("the scenario is valid");
             run.seek(until);
-            let (events, end) = (run.events(Time::ZERO, until), run.cursor_time());
+            let events = run.events(Time::ZERO, until);
+            let end = run.cursor_time();
             for at in (1..=3).map(|third| Time(end.0 * third / 3)) {
                 run.seek(at);
                 let events = &events[..events.partition_point(|event| event.at <= at)];
-                check(&Moment { run: &run, scenario: &scenario, events, place: format!("{id}, seed {seed}, {at}") });
+                check(&Moment { run: &run, scenario: &scenario, events, context: format!("{id}, seed {seed}, {at}") });
             }
         }
     }
 }
 
-/// Returns the whole number that follows some words.
-fn number_after(text: &str, words: &str) -> Option<i64> {
-    text.split_once(words)?.1.split([' ', ',', ':']).next()?.parse().ok()
+/// Parses the integer that follows the first occurrence of `prefix`.
+fn number_after(text: &str, prefix: &str) -> Option<i64> {
+    text.split_once(prefix)?.1.split([' ', ',', ':']).next()?.parse().ok()
 }
 
-/// Whether an event is an action whose verb begins like this.
-fn is_action(event: &EventView, verb: &str) -> bool {
-    ["You ", "The lesson "].iter().any(|by| event.text.strip_prefix(by).is_some_and(|rest| rest.starts_with(verb)))
+/// Whether an event is an action by the reader or the lesson, with a verb that starts with `verb_stem`.
+fn is_action(event: &EventView, verb_stem: &str) -> bool {
+    ["You ", "The lesson "]
+        .iter()
+        .any(|subject| event.text.strip_prefix(subject).is_some_and(|rest| rest.starts_with(verb_stem)))
 }
 
+fn is_wipe(event: &EventView) -> bool {
+    // Matches both "You empty" and "The lesson empties".
+    is_action(event, "empt")
+}
+
+/// Counts as `i64`, the type of a figure's value.
 fn count<T>(items: impl Iterator<Item = T>) -> i64 {
     items.map(|_| 1).sum()
 }

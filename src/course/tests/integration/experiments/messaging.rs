@@ -1,15 +1,16 @@
-//! The lessons on logs and on two-phase commit: the figures that their experiments end with, and which answers to their
-//! challenges pass.
+//! The lessons on logs and on two-phase commit.
 
-use model::testing::broken_invariants;
+use model::Op;
+use model::testing::{broken_invariants, figure};
+use sim::{Action, Change, Latency, ProcessId, Span};
 
-use super::*;
+use super::{client_request, lab_scenario, lab_with_settings, passes_challenge, passing_settings, run_with};
 
 const LOGS: &str = "logs-and-consumers";
 const COMMIT: &str = "two-phase-commit";
 
 #[test]
-fn consumers_end_with_the_figures_that_the_sentences_give() {
+fn consumer_experiments_end_with_the_figures_in_the_text() {
     for (lab, settings, ms, expected) in [
         ("the-slow-batch", "consumers.record_time = 500ms", 10_500, [40, 0, 0]),
         ("the-slow-batch", "consumers.record_time = 550ms", 12_000, [40, 0, 0]),
@@ -20,7 +21,7 @@ fn consumers_end_with_the_figures_that_the_sentences_give() {
         ("eight-consumers", "consumers.count = 4", 6_500, [48, 0, 0]),
         ("eight-consumers", "consumers.partitions = 8", 3_500, [48, 0, 0]),
     ] {
-        let run = run(&turned(LOGS, lab, settings), [], ms);
+        let run = run_with(&lab_with_settings(LOGS, lab, settings), [], ms);
         let figures = ["Orders shipped", "Duplicate parcels", "Orders lost"].map(|name| figure(&run, name));
         assert_eq!(figures, expected, "{lab} with {settings}");
     }
@@ -28,13 +29,13 @@ fn consumers_end_with_the_figures_that_the_sentences_give() {
 
 #[test]
 fn a_new_order_overtakes_older_ones_unless_the_topic_was_drained() {
-    let lab = scenario(LOGS, "eight-consumers");
-    let broken = |ms| {
-        let grow = ask(&lab, 0, Op::Put { key: "partitions".to_owned(), value: "8".to_owned() });
-        let order = ask(&lab, 0, Op::Append { key: "20".to_owned(), value: "order".to_owned() });
-        broken_invariants(&run(&lab, [(ms, grow), (ms + 100, order)], ms + 6_100))
+    let lab = lab_scenario(LOGS, "eight-consumers");
+    let broken_if_grown_at = |ms| {
+        let add_partitions = client_request(&lab, 0, Op::Put { key: "partitions".to_owned(), value: "8".to_owned() });
+        let order = client_request(&lab, 0, Op::Append { key: "20".to_owned(), value: "order".to_owned() });
+        broken_invariants(&run_with(&lab, [(ms, add_partitions), (ms + 100, order)], ms + 6_100))
     };
-    assert_eq!([broken(1_000), broken(7_000)], [vec!["Order per key"], vec![]]);
+    assert_eq!([broken_if_grown_at(1_000), broken_if_grown_at(7_000)], [vec!["Order per key"], vec![]]);
 }
 
 #[test]
@@ -58,7 +59,7 @@ fn each_policy_ends_each_crash_as_the_table_says() {
     ] {
         let outcome = |policy| {
             let settings = format!("commit.crash = {crash}, commit.in_doubt = {policy}");
-            let run = run(&turned(COMMIT, "the-deadline", &settings), [], 3_500);
+            let run = run_with(&lab_with_settings(COMMIT, "the-deadline", &settings), [], 3_500);
             match (figure(&run, "€ unaccounted for"), figure(&run, "Transfers in doubt"), broken_invariants(&run).len())
             {
                 (0, 0, 0) => "safe",
@@ -73,36 +74,42 @@ fn each_policy_ends_each_crash_as_the_table_says() {
 
 #[test]
 fn accounts_are_locked_for_as_long_as_the_sentences_say() {
-    let locked = |lab, more: Vec<_>| {
-        figure(&run(&turned(COMMIT, lab, "commit.crash = never"), more, 1_300), "Longest lock in ms")
-    };
-    let far = |to| {
-        let latency = Some(sim::network::Latency::Fixed(Span::from_millis(70)));
-        let (from, to) = (Some(ProcessId(0).into()), Some(ProcessId(to).into()));
-        (
-            200,
-            Action::Shape {
-                from,
-                to,
-                both: true,
-                change: Some(sim::network::Change { latency, ..Default::default() }),
-            },
+    let longest_lock_ms = |lab, extra_actions: Vec<_>| {
+        figure(
+            &run_with(&lab_with_settings(COMMIT, lab, "commit.crash = never"), extra_actions, 1_300),
+            "Longest lock in ms",
         )
     };
-    assert_eq!(locked("in-doubt", vec![]), 400);
-    assert_eq!([locked("three-coordinators", vec![]), locked("three-coordinators", vec![far(1), far(2)])], [210, 340]);
+    let slow_link_to = |to| {
+        let latency = Some(Latency::Fixed(Span::from_millis(70)));
+        let from = Some(ProcessId(0).into());
+        let to = Some(ProcessId(to).into());
+        (200, Action::Shape { from, to, both: true, change: Some(Change { latency, ..Default::default() }) })
+    };
+    assert_eq!(longest_lock_ms("in-doubt", vec![]), 400);
+    assert_eq!(
+        [
+            longest_lock_ms("three-coordinators", vec![]),
+            longest_lock_ms("three-coordinators", vec![slow_link_to(1), slow_link_to(2)])
+        ],
+        [210, 340]
+    );
 }
 
 #[test]
 fn only_following_the_log_cleans_up_the_orphans() {
-    let lab = scenario(COMMIT, "clean-up");
+    let lab = lab_scenario(COMMIT, "clean-up");
     let pairs = [["ana", "ben"], ["cleo", "dan"], ["eva", "finn"], ["gus", "hana"]];
-    let plan = |number: u32| [1, 3, 9, 27].map(|place| ["leave", "commit", "rollback"][(number / place % 3) as usize]);
-    let passes = |plan: &[&str; 4]| {
-        let commands = (2_000..).step_by(900).zip(pairs.iter().zip(plan)).filter(|(_, (_, value))| **value != "leave");
-        let put = |key: &str, value: &str| ask(&lab, 4, Op::Put { key: key.to_owned(), value: value.to_owned() });
-        let acts: Vec<_> = commands.flat_map(|(ms, (keys, value))| keys.map(|key| (ms, put(key, value)))).collect();
-        passes(COMMIT, "clean-up", &acts)
+    // Each base-3 digit of `number` picks the command for one pair of accounts.
+    let plan = |number: u32| {
+        [1, 3, 9, 27].map(|digit_weight| ["leave", "commit", "rollback"][(number / digit_weight % 3) as usize])
     };
-    assert_eq!((0..81).map(plan).filter(passes).collect::<Vec<_>>(), [["rollback", "commit", "leave", "commit"]]);
+    let is_passing = |plan: &[&str; 4]| {
+        let commands = (2_000..).step_by(900).zip(pairs.iter().zip(plan)).filter(|(_, (_, value))| **value != "leave");
+        let put =
+            |key: &str, value: &str| client_request(&lab, 4, Op::Put { key: key.to_owned(), value: value.to_owned() });
+        let actions: Vec<_> = commands.flat_map(|(ms, (keys, value))| keys.map(|key| (ms, put(key, value)))).collect();
+        passes_challenge(COMMIT, "clean-up", &actions)
+    };
+    assert_eq!((0..81).map(plan).filter(is_passing).collect::<Vec<_>>(), [["rollback", "commit", "leave", "commit"]]);
 }

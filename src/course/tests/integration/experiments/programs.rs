@@ -1,0 +1,141 @@
+//! The lessons on transactions, the outbox, schema changes and the cost of splitting a service.
+
+use model::testing::figure;
+use model::view::scene::{SceneKind, SceneView};
+use model::{Op, dials};
+use registry::Scenario;
+use sim::{Action, ProcessId, Span, Time};
+
+use super::{client_request, lab_scenario, permutations, run_with};
+
+#[test]
+fn no_timing_leaves_the_hospital_without_a_doctor_at_serializable() {
+    let mut doctors = lab_scenario("transactions-and-isolation", "the-doctors");
+    let fewest_on_call = |doctors: &Scenario| {
+        let sign_off = |client| client_request(doctors, client, Op::Take { key: "orders".to_owned(), count: 1 });
+        let on_call_count = |second_sign_off_ms| {
+            figure(&run_with(doctors, [(1_000, sign_off(0)), (second_sign_off_ms, sign_off(1))], 20_000), "On call")
+        };
+        (0..7_000).step_by(10).map(on_call_count).min()
+    };
+    assert_eq!(fewest_on_call(&doctors), Some(0));
+    dials::set(&mut doctors, "programs.isolation", "serializable").expect("the level can be set");
+    assert_eq!(fewest_on_call(&doctors), Some(1));
+}
+
+#[test]
+fn no_crash_separates_payments_from_shipments_once_the_outbox_row_is_in_the_transaction() {
+    let mut review = lab_scenario("two-systems-one-change", "find-the-gap");
+    let vulnerable_nodes = |review: &Scenario| {
+        let causes_mismatch = |node: u8, at: u64| {
+            let process = ProcessId(node);
+            let run = run_with(
+                review,
+                [(at, Action::Crash(process.into())), (at + 500, Action::Restart(process.into()))],
+                30_000,
+            );
+            figure(&run, "Orders paid") != figure(&run, "Shipments")
+        };
+        (0..5).filter(|node| (500..10_000).step_by(10).any(|at| causes_mismatch(*node, at))).collect::<Vec<u8>>()
+    };
+    assert!(vulnerable_nodes(&review).contains(&0), "with a late outbox row, a crash of the shop causes a mismatch");
+    dials::set(&mut review, "programs.rules.note_after_commit", "false").expect("the lab has the setting");
+    assert_eq!(vulnerable_nodes(&review), [0_u8; 0]);
+}
+
+#[test]
+fn one_order_of_the_six_steps_renames_the_column_without_a_failure() {
+    let rename = lab_scenario("changing-it-while-it-runs", "six-steps");
+    let correct_order = ["add new", "writes both", "copy rows", "reads new", "new only", "drop old"];
+    let is_passing = |steps: &Vec<&str>| {
+        let put =
+            |step: &&str| client_request(&rename, 1, Op::Put { key: "Plan".to_owned(), value: (*step).to_owned() });
+        // The steps are queued, and run one after another.
+        let mut run = run_with(&rename, (200..).step_by(10).zip(steps.iter().map(put)), 0);
+        let none_failed = |second: u64| {
+            run.seek(Time::ZERO + Span::from_secs(second));
+            figure(&run, "Orders failed") == 0
+        };
+        (1..15).all(none_failed)
+    };
+    let orders = permutations(&correct_order);
+    assert_eq!(orders.len(), 720);
+    assert_eq!(orders.into_iter().filter(is_passing).collect::<Vec<_>>(), [correct_order]);
+}
+
+#[test]
+fn the_bill_tips_between_four_teams_and_five() {
+    let bill = lab_scenario("the-tipping-point", "the-bill");
+    let totals = |change_interval: &str| {
+        ["1", "2", "3", "4", "5"].map(|services| {
+            let mut bill = bill.clone();
+            dials::set(&mut bill, "clients.Teams.write_every", change_interval).expect("the teams can be set");
+            dials::set(&mut bill, "programs.number.0.value", services).expect("the services can be set");
+            figure(&run_with(&bill, [], 10_000), "€ total")
+        })
+    };
+    let four_teams = totals("30ms");
+    let five_teams = totals("24ms");
+    assert_eq!(four_teams.iter().min(), Some(&four_teams[0]));
+    assert_eq!(five_teams.iter().min(), Some(&five_teams[1]));
+    assert_eq!(
+        [five_teams[0], five_teams[1], five_teams[4]],
+        [35_913, 27_258, 56_345],
+        "the lesson quotes these totals"
+    );
+}
+
+/// Returns the bill at the end of the month, for one program and for two services.
+fn monthly_bills(settings: &[(&str, &str)], seed: u64) -> [i64; 2] {
+    ["1", "2"].map(|services| {
+        let mut bill = Scenario { seed, ..lab_scenario("the-tipping-point", "the-bill") };
+        for (key, value) in settings.iter().chain(&[("programs.number.0.value", services)]) {
+            dials::set(&mut bill, key, value).expect("the lesson offers this setting");
+        }
+        figure(&run_with(&bill, [], 10_000), "€ total")
+    })
+}
+
+#[test]
+fn each_assumption_of_the_bill_can_flip_its_answer() {
+    let soft_dependency = ("programs.service.2.asked", "if_there");
+    let three_teams = ("clients.Teams.write_every", "40ms");
+    let splitting_pays = |settings: &[(&str, &str)]| {
+        let [one_service, two_services] = monthly_bills(settings, 1);
+        two_services < one_service
+    };
+    assert!(splitting_pays(&[]));
+    for setting in [
+        ("programs.number.1.value", "10"),
+        ("programs.number.2.value", "20"),
+        ("programs.number.3.value", "10000"),
+        ("programs.number.4.value", "20000"),
+        ("programs.outage", "1s"),
+        three_teams,
+    ] {
+        assert!(!splitting_pays(&[setting]), "{setting:?}");
+    }
+    assert!(splitting_pays(&[three_teams, soft_dependency]));
+}
+
+#[test]
+fn the_curves_of_the_bill_are_the_means_of_its_runs() {
+    const SEED_COUNT: u8 = 24;
+    let mut run = lab_scenario("the-tipping-point", "the-bill").start().expect("the scenario is valid");
+    run.seek(Time(1));
+    let Some(SceneView::Pipeline(view)) = run.scene(SceneKind::Pipeline) else { panic!("expected the pipeline scene") };
+    for (teams, change_interval) in [(3.0, "40ms"), (5.0, "24ms"), (6.0, "20ms")] {
+        let samples: Vec<_> = (0..SEED_COUNT)
+            .map(|seed| monthly_bills(&[("clients.Teams.write_every", change_interval)], seed.into()))
+            .collect();
+        for (design, curve) in view.curves.iter().enumerate() {
+            let mean = samples.iter().map(|bills| bills[design] as f32).sum::<f32>() / f32::from(SEED_COUNT);
+            let (_, expected) = curve
+                .points
+                .iter()
+                .find(|(x, _)| (x - teams).abs() < 0.01)
+                .expect("the curve has a point for each team count");
+            assert!((mean / expected - 1.0).abs() < 0.2, "{teams} teams, design {design}: {mean} against {expected}");
+        }
+    }
+}

@@ -1,0 +1,181 @@
+//! The lessons on spares, shards and static stability.
+
+use model::Op;
+use model::testing::figure;
+use registry::Scenario;
+use sim::{Action, ProcessId};
+
+use super::{TimedAction, client_request, lab_scenario, lab_with_settings, passes_challenge, run_with};
+use crate::common::COURSE;
+
+const SPARES: &str = "more-machines-more-failures";
+const SHARDS: &str = "sharding-and-hot-keys";
+const STABILITY: &str = "standing-still-safely";
+/// The time in the run at which the story's last year ends.
+const YEAR_END_MS: u64 = 14_600;
+
+fn set_policy(scenario: &Scenario, ms: u64, key: &str, value: &str) -> TimedAction {
+    (ms, client_request(scenario, 0, Op::Put { key: format!("policy/{key}"), value: value.to_owned() }))
+}
+
+#[test]
+fn scaling_experiments_end_with_the_figures_in_the_text() {
+    let majority = "fleet.machines = 3, fleet.needs = majority";
+    for (lesson, lab, settings, ms, name, value) in [
+        (SPARES, "three-machines", "fleet.machines = 1", YEAR_END_MS, "Hours down", 573),
+        (SPARES, "three-machines", "fleet.machines = 1", YEAR_END_MS, "Call-outs", 11),
+        (SPARES, "four-machines", "fleet.machines = 5", YEAR_END_MS, "Hours down", 15),
+        (SPARES, "four-machines", "fleet.needs = one", YEAR_END_MS, "Hours down", 0),
+        (SPARES, "four-machines", "fleet.needs = all", YEAR_END_MS, "Hours down", 2_274),
+        (SPARES, "one-room", "fleet.machines = 5", YEAR_END_MS, "Hours down", 63),
+        (SPARES, "one-room", "fleet.machines = 5, fleet.rooms = 2", YEAR_END_MS, "Hours down", 101),
+        (SPARES, "one-room", "fleet.machines = 5, fleet.rooms = 3", YEAR_END_MS, "Hours down", 37),
+        (SPARES, "better-machines", "fleet.machines = 2", YEAR_END_MS, "Hours down a year", 6),
+        (SPARES, "better-machines", "fleet.machines = 2", YEAR_END_MS, "Call-outs a year", 12),
+        (SPARES, "better-machines", majority, YEAR_END_MS, "Hours down a year", 1),
+        (SPARES, "better-machines", majority, YEAR_END_MS, "Call-outs a year", 19),
+        (SPARES, "better-machines", "fleet.fails_every_days = 730", YEAR_END_MS, "Hours down a year", 3),
+        (SHARDS, "the-fifth-cache", "load.client.calls.home = ring", 7_000, "Keys moved", 780),
+        (SHARDS, "the-fifth-cache", "load.client.calls.home = many_points", 7_000, "Keys moved", 2_235),
+        (SHARDS, "the-fifth-cache", "load.client.calls.home = many_points", 7_000, "% failing", 0),
+        (STABILITY, "the-checker", "load.client.check.may_remove = 34%", 65_000, "% answered so far", 86),
+        (STABILITY, "the-checker", "load.client.check.may_remove = 20%", 65_000, "% answered so far", 83),
+        (STABILITY, "the-autoscaler", "", 60_000, "In rotation", 16),
+        (STABILITY, "the-autoscaler", "load.control.zone = 3", 60_000, "Machines", 15),
+    ] {
+        let run = run_with(&lab_with_settings(lesson, lab, settings), [], ms);
+        assert_eq!(figure(&run, name), value, "{lab} with {settings}");
+    }
+}
+
+#[test]
+fn coalescing_cuts_database_calls_from_970_to_20() {
+    let calls =
+        |settings| figure(&run_with(&lab_with_settings(SHARDS, "the-stampede", settings), [], 12_000), "Calls to DB");
+    assert_eq!([calls(""), calls("load.tier.0.cache.coalesce = true")], [970, 20]);
+}
+
+#[test]
+fn each_business_has_a_different_cheapest_design() {
+    let designs = [
+        ("1", "one"),
+        ("2", "one"),
+        ("3", "majority"),
+        ("2", "majority"),
+        ("3", "one"),
+        ("5", "one"),
+        ("5", "majority"),
+    ];
+    let bills = |downtime_price: u32| {
+        designs.map(|(machines, needs)| {
+            let settings = format!(
+                "fleet.prices.hour_down = {downtime_price}, fleet.machines = {machines}, fleet.needs = {needs}"
+            );
+            figure(&run_with(&lab_with_settings(STABILITY, "your-year", &settings), [], YEAR_END_MS), "€ a year")
+        })
+    };
+    let [cinema, game, payments] = [10, 200, 20_000].map(bills);
+    assert_eq!(
+        [cinema, game, payments].map(|bills| (0..bills.len()).min_by_key(|index| bills[*index])),
+        [Some(0), Some(1), Some(2)]
+    );
+    assert_eq!([game[1], game[0], payments[2], payments[1]], [4_850, 12_700, 45_200, 183_050]);
+}
+
+#[test]
+fn only_placements_with_at_most_two_machines_per_room_pass() {
+    let lab = lab_scenario(SPARES, "place-five");
+    let rooms = ["North", "South", "West"];
+    for placement in 0..27 {
+        let chosen = [placement % 3, placement / 3 % 3, placement / 9];
+        let actions: Vec<_> = ["C", "D", "E"]
+            .iter()
+            .zip(chosen)
+            .map(|(machine, room)| set_policy(&lab, 0, machine, rooms[room]))
+            .collect();
+        // A and B stay in the first room.
+        let fullest_room =
+            (0..3).map(|room| [0, 0].iter().chain(&chosen).filter(|other| **other == room).count()).max();
+        assert_eq!(passes_challenge(SPARES, "place-five", &actions), fullest_room == Some(2), "{chosen:?}");
+    }
+}
+
+#[test]
+fn exactly_one_combination_of_policies_passes_each_load_challenge() {
+    for (lesson, id, ms, key, values, machines, expected) in [
+        (SHARDS, "cool-the-lamp", 1_000, "copies", &["1", "2", "3", "4"][..], &["4", "6"][..], ("3", "4")),
+        (STABILITY, "need-nobody", 0, "may_remove", &["100%", "34%", "20%"], &["15", "18", "21"], ("34%", "18")),
+    ] {
+        let lab = lab_scenario(lesson, id);
+        let combinations = values.iter().flat_map(|value| machines.iter().map(move |count| (*value, *count)));
+        let passing = combinations.filter(|(value, count)| {
+            passes_challenge(lesson, id, &[set_policy(&lab, ms, key, value), set_policy(&lab, ms, "machines", count)])
+        });
+        assert_eq!(passing.collect::<Vec<_>>(), [expected], "{id}");
+    }
+}
+
+#[test]
+fn only_checks_that_skip_the_queue_keep_every_survivor_in_rotation() {
+    let lab = lab_scenario(STABILITY, "the-checker");
+    let answered = |kind| figure(&run_with(&lab, [set_policy(&lab, 0, "checks", kind)], 65_000), "% answered so far");
+    let [full, cheap, priority] = ["full", "cheap", "priority"].map(answered);
+    assert!(full < 70 && cheap < 75 && priority >= 86, "{full}, {cheap}, {priority}");
+    let rotation = |ms| figure(&run_with(&lab, [set_policy(&lab, 0, "checks", "priority")], ms), "In rotation");
+    assert!((7..20).all(|seconds| rotation(seconds * 1_000) == 10));
+}
+
+#[test]
+fn one_available_machine_is_not_enough() {
+    let lab = lab_scenario(STABILITY, "the-autoscaler");
+    let id = |name| {
+        let index = lab.nodes.iter().position(|node| node == name).expect("the node exists");
+        ProcessId(u8::try_from(index).expect("process ids fit in a byte"))
+    };
+    let run = run_with(&lab, ["S", "U", "V", "X", "Y"].map(|name| (4_000, Action::Crash(id(name).into()))), 60_000);
+    assert_eq!(figure(&run, "Machines"), 16);
+    let windows = run.metrics().expect("the lab has metrics").windows;
+    assert!(windows[450..].chunks(50).all(|period| period.iter().any(|window| window.refused_or_failed > 0)));
+}
+
+#[test]
+fn no_answers_make_the_worksheet_contradict_itself() {
+    const SINGLE_MACHINE: &[&str] = &["Not distributed"];
+    const NO_FAILOVER: &[&str] = &["None: rebuild"];
+    let page = &COURSE.lesson(STABILITY).expect("the lesson exists").page;
+    let worksheet = page
+        .body
+        .iter()
+        .find_map(|block| if let course::Block::Worksheet(worksheet) = block { Some(worksheet) } else { None })
+        .expect("the lesson has a worksheet");
+    let contradictions: [(&[&str], &[&str]); 6] = [
+        (&["One machine does"], &["A coordination service", "A store that"]),
+        (
+            SINGLE_MACHINE,
+            &["A majority", "A standby", "Confirm a write", "A coordination service", "A store that", "Split where"],
+        ),
+        (NO_FAILOVER, &["Confirm a write", "Limit the automation", "Buy it as a service"]),
+        (&["A majority"], &["Stream the log", "Backups, kept", "Repair it in the morning", "once a second zone"]),
+        (&["A table in your"], &["Shard it", "read replicas"]),
+        (&["Separate releases"], &["Shard it", "read replicas", "A majority", "A standby"]),
+    ];
+    let mut count = 0;
+    for answers in worksheet.all_answers() {
+        let title = |topic: &course::worksheet::Topic| {
+            topic.decisions[topic.decide(&answers).expect("some decision applies")].title.clone()
+        };
+        let titles = worksheet.topics.iter().map(title).collect::<Vec<_>>().join(" ");
+        let recommends = |phrases: &[&str]| phrases.iter().any(|words| titles.contains(words));
+        let is_chosen = |id: &str, choice: &str| {
+            let mut given = worksheet.questions.iter().zip(&answers);
+            given.any(|(question, index)| question.id == id && question.choices[*index].0 == choice)
+        };
+        assert!(contradictions.iter().all(|(first, other)| !(recommends(first) && recommends(other))), "{titles}");
+        assert_eq!(is_chosen("down", "minute"), recommends(&["A majority"]), "{titles}");
+        assert!(!is_chosen("loss", "none") || recommends(&["Confirm a write"]), "{titles}");
+        assert!(!is_chosen("night", "nobody") || !recommends(&["A coordination service"]), "{titles}");
+        assert!(is_chosen("down", "day") || !recommends(NO_FAILOVER), "{titles}");
+        count += 1;
+    }
+    assert_eq!(count, 432);
+}
