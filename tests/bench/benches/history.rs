@@ -1,7 +1,7 @@
-//! How fast histories are judged: `cargo bench -p bench --bench history`.
+//! Benchmarks the history checkers: `cargo bench -p bench --bench history`.
 //!
-//! The histories are those of a correct server under a random scheduler, so that about as many operations overlap as
-//! there are clients. Values are few, so that it is the general search that is measured; `distinct` says where not.
+//! The histories come from a correct server under a random scheduler, so roughly one operation per client is in
+//! progress at any time. Values repeat, which forces the general search, except in the cases named `distinct`.
 //! Transactions come from a simulated store at each isolation level.
 
 #[path = "../../../src/check/tests/history/chance.rs"]
@@ -21,7 +21,6 @@ use criterion::{Criterion, criterion_group, criterion_main};
 
 use Function::{Append, Cas, Dequeue, Enqueue, Read, Write};
 
-/// One kind of history.
 struct Case {
     name: &'static str,
     kind: ModelKind,
@@ -41,27 +40,31 @@ fn cases() -> Vec<Case> {
     let case = |name, kind, shape| Case { name, kind, shape };
     let (register, kv, queue) = (ModelKind::Register, ModelKind::Kv, ModelKind::Queue);
     let cas = [Read, Write, Cas];
-    let plain = [Read, Read, Write];
-    let text = [Read, Read, Read, Write, Append, Append, Append, Append];
+    let without_append = [Read, Read, Write];
+    let with_append = [Read, Read, Read, Write, Append, Append, Append, Append];
     vec![
         case("register, 80 ops, a third unknown", register, Shape { unknown: 33, ..shape(80, 10, 1, 5, &cas) }),
         case("register, 10,000 ops, 50 clients, 1 key", register, shape(10_000, 50, 1, 5, &cas)),
-        case("kv, 1,700 ops, 10 clients, 10 keys", kv, shape(1_700, 10, 10, 5, &text)),
-        case("kv, 1,700 ops, 50 clients, 10 keys", kv, shape(1_700, 50, 10, 5, &text)),
-        case("kv, 10,000 ops, 50 clients, 10 keys", kv, shape(10_000, 50, 10, 5, &text)),
-        case("kv without append, 1,700 ops, 50 clients, 1 key", kv, shape(1_700, 50, 1, 5, &plain)),
-        case("kv without append, 10,000 ops, 50 clients, 1 key", kv, shape(10_000, 50, 1, 5, &plain)),
-        case("kv without append, 10,000 ops, 50 clients, 1 key, distinct", kv, shape(10_000, 50, 1, 0, &plain)),
+        case("kv, 1,700 ops, 10 clients, 10 keys", kv, shape(1_700, 10, 10, 5, &with_append)),
+        case("kv, 1,700 ops, 50 clients, 10 keys", kv, shape(1_700, 50, 10, 5, &with_append)),
+        case("kv, 10,000 ops, 50 clients, 10 keys", kv, shape(10_000, 50, 10, 5, &with_append)),
+        case("kv without append, 1,700 ops, 50 clients, 1 key", kv, shape(1_700, 50, 1, 5, &without_append)),
+        case("kv without append, 10,000 ops, 50 clients, 1 key", kv, shape(10_000, 50, 1, 5, &without_append)),
+        case(
+            "kv without append, 10,000 ops, 50 clients, 1 key, distinct",
+            kv,
+            shape(10_000, 50, 1, 0, &without_append),
+        ),
         case("queue, 1,700 ops, 10 clients", queue, shape(1_700, 10, 1, 0, &[Enqueue, Dequeue])),
         case("queue, 1,700 ops, 50 clients", queue, shape(1_700, 50, 1, 0, &[Enqueue, Dequeue])),
     ]
 }
 
-/// Judges as `cutset check` does: keys beside keys, on all processors.
+/// Checks keys in parallel on all cores, as `cutset check` does.
 fn is_linearizable(history: &History, kind: ModelKind) -> bool {
     let threads = available_parallelism().map_or(1, |cores| cores.get() as u32);
-    let judging = Options { kind: Some(kind), limits: Limits::default(), threads };
-    let report = judge(history, &[Level::Linearizable], judging).expect("the history fits the model");
+    let options = Options { kind: Some(kind), limits: Limits::default(), threads };
+    let report = judge(history, &[Level::Linearizable], options).expect("the history fits the model");
     matches!(report.verdicts[..], [(Level::Linearizable, Verdict::Holds)])
 }
 
@@ -69,13 +72,13 @@ fn histories(c: &mut Criterion) {
     let mut group = c.benchmark_group("history");
     group.sample_size(10).warm_up_time(Duration::from_millis(200)).measurement_time(Duration::from_secs(1));
     for case in cases() {
-        // Several seeds, so that no lucky order is measured.
-        let all: Vec<History> = (0..10).map(|seed| random(&mut Chance(seed), &case.shape)).collect();
-        for history in &all {
+        // Use several seeds, so that one lucky order doesn't skew the result.
+        let histories: Vec<History> = (0..10).map(|seed| random(&mut Chance(seed), &case.shape)).collect();
+        for history in &histories {
             assert!(is_linearizable(history, case.kind), "{}", case.name);
         }
         group.bench_function(format!("10 times {}", case.name), |b| {
-            b.iter(|| all.iter().all(|history| is_linearizable(black_box(history), case.kind)));
+            b.iter(|| histories.iter().all(|history| is_linearizable(black_box(history), case.kind)));
         });
     }
     group.finish();
@@ -89,9 +92,9 @@ fn transactions(c: &mut Criterion) {
             let workload =
                 store::Workload { level, kind, transactions: 100_000, clients: 10, keys: 20, ops_max: 4, unknown: 2 };
             let history = store::record(&store::run(&mut Chance(1), &workload));
-            let judge = || transactions::judge(black_box(&history), level, Limits::default());
-            assert_eq!(judge().verdict(level), transactions::Verdict::Holds, "{workload:?}");
-            group.bench_function(format!("100,000 on {name}, {}", level.word()), |b| b.iter(judge));
+            let run_checker = || transactions::judge(black_box(&history), level, Limits::default());
+            assert_eq!(run_checker().verdict(level), transactions::Verdict::Holds, "{workload:?}");
+            group.bench_function(format!("100,000 on {name}, {}", level.word()), |b| b.iter(run_checker));
         }
     }
     group.finish();

@@ -1,4 +1,4 @@
-//! What is measured: the same runs natively and in WASM. Nothing here looks at a clock.
+//! The benchmarks' workloads, which are the same natively and in WASM. The timing is in `benches/`.
 
 use labs::{Lab, decode};
 use model::View;
@@ -10,52 +10,53 @@ use protocol_load::{CallConfig, KeyDistribution, KeyPlacement, LoadConfig, Popul
 use protocol_raft::RaftConfig;
 use registry::{ProtocolConfig, Run, Scenario};
 use sim::{Action, Network, ProcessId, Span, Time};
-use wasm_tests::golden::Line;
-use wasm_tests::started;
+use wasm_tests::golden::GoldenRun;
+use wasm_tests::start_run;
 
-/// Five servers and a client that writes each 100 ms, for so long.
-pub fn steady(seconds: u64) -> Scenario {
-    cluster(5, Network::default(), RaftConfig::default(), seconds)
+/// Five servers, and one client that writes every 100 ms.
+pub fn steady_raft(seconds: u64) -> Scenario {
+    raft_cluster(5, Network::default(), RaftConfig::default(), seconds)
 }
 
-/// A cluster of so many servers whose links are slow enough that at any moment about ten messages a server are on
-/// their way: 100 servers have 1,000.
-pub fn crowd(servers: u8, seconds: u64) -> Scenario {
+/// A cluster whose links are slow enough to keep about ten messages per server in flight.
+pub fn slow_network_raft(server_count: u8, seconds: u64) -> Scenario {
     let network = Network::uniform(Span::from_millis(200), Span::from_millis(300));
     let election_timeout_range = (Span::from_millis(1_500), Span::from_millis(3_000));
-    cluster(servers, network, RaftConfig { election_timeout_range, ..RaftConfig::default() }, seconds)
+    raft_cluster(server_count, network, RaftConfig { election_timeout_range, ..RaftConfig::default() }, seconds)
 }
 
-/// Five servers and so many clients, each of which writes each 100 ms, for ten seconds.
-pub fn busy(clients: u8) -> Scenario {
-    let base = steady(10);
-    let client = |nth| ClientConfig { name: format!("c{nth}"), ..base.clients[0].clone() };
-    Scenario { clients: (0..clients).map(client).collect(), ..base }
+/// Five servers for ten seconds, with clients that each write every 100 ms.
+pub fn many_clients_raft(client_count: u8) -> Scenario {
+    let base = steady_raft(10);
+    let client = |index| ClientConfig { name: format!("c{index}"), ..base.clients[0].clone() };
+    Scenario { clients: (0..client_count).map(client).collect(), ..base }
 }
 
-fn cluster(servers: u8, network: Network, config: RaftConfig, seconds: u64) -> Scenario {
-    let nodes = (1..=servers).map(|n| format!("n{n}"));
-    let (clients, until) = (vec![writer("c1", 100, 2_000)], Time(seconds * 1_000_000));
+fn raft_cluster(server_count: u8, network: Network, config: RaftConfig, seconds: u64) -> Scenario {
+    let nodes = (1..=server_count).map(|n| format!("n{n}"));
+    let clients = vec![writer("c1", 100, 2_000)];
+    let until = Time(seconds * 1_000_000);
     Scenario { seed: 7, network, ..testing::scenario(ProtocolConfig::Raft(config), nodes, clients, until) }
 }
 
-/// A year of so many machines that fail monthly, in three rooms.
-pub fn year(machines: u8) -> Scenario {
+/// A year of machines in three rooms, each failing about once a month.
+pub fn fleet_year(machine_count: u8) -> Scenario {
     let config = FleetConfig { shared_resources: vec![SharedResource::default(); 3], ..FleetConfig::default() };
-    let nodes = cluster(machines + 3, Network::default(), RaftConfig::default(), 15);
-    Scenario { protocol: ProtocolConfig::Fleet(config), clients: Vec::new(), ..nodes }
+    let base = raft_cluster(machine_count + 3, Network::default(), RaftConfig::default(), 15);
+    Scenario { protocol: ProtocolConfig::Fleet(config), clients: Vec::new(), ..base }
 }
 
-/// A minute of gossip among so many nodes, of which one crashes.
-pub fn gossip(nodes: u8) -> Scenario {
+/// A minute of gossip, during which one node crashes.
+pub fn gossip_minute(node_count: u8) -> Scenario {
     let script = vec![action_at(6_000, Action::Crash(ProcessId(6).into()))];
-    let nodes = cluster(nodes, Network::default(), RaftConfig::default(), 60);
-    Scenario { protocol: ProtocolConfig::Gossip(GossipConfig::default()), clients: Vec::new(), script, ..nodes }
+    let base = raft_cluster(node_count, Network::default(), RaftConfig::default(), 60);
+    Scenario { protocol: ProtocolConfig::Gossip(GossipConfig::default()), clients: Vec::new(), script, ..base }
 }
 
-/// A second of 2,000 requests for each of so many machines, a multiple of five, which share 10,000 keys on a ring. They are
-/// half busy on average.
-pub fn shards(machines: u8) -> Scenario {
+/// One second with 2,000 requests per machine, for 10,000 keys on a hash ring. The average utilisation is 50%.
+///
+/// `machine_count` must be a multiple of five.
+pub fn sharded_store(machine_count: u8) -> Scenario {
     let key_distribution = Some(KeyDistribution {
         key_count: 10_000,
         popularity: Popularity::Zipf,
@@ -65,57 +66,52 @@ pub fn shards(machines: u8) -> Scenario {
     });
     let call_config = CallConfig { key_placement: KeyPlacement::VirtualNodes, ..CallConfig::default() };
     let workload = Workload { requests_per_second: 10_000, key_distribution, call_config, ..Workload::default() };
-    let (name, nodes) = ("store".to_owned(), (0..machines).map(ProcessId).collect());
+    let nodes = (0..machine_count).map(ProcessId).collect();
     let service_time = ServiceTime::Fixed(Span::from_millis(1));
-    let tier = Tier { name, nodes, concurrency_limit: 4, service_time, ..Tier::default() };
-    let base = cluster(machines, Network::uniform(Span(500), Span(1_500)), RaftConfig::default(), 1);
-    let clients =
-        (0..machines / 5).map(|nth| ClientConfig { name: format!("c{nth}"), ..base.clients[0].clone() }).collect();
+    let tier = Tier { name: "store".to_owned(), nodes, concurrency_limit: 4, service_time, ..Tier::default() };
+    let base = raft_cluster(machine_count, Network::uniform(Span(500), Span(1_500)), RaftConfig::default(), 1);
+    let clients = (0..machine_count / 5)
+        .map(|index| ClientConfig { name: format!("c{index}"), ..base.clients[0].clone() })
+        .collect();
     let protocol = ProtocolConfig::Load(LoadConfig { workload, tiers: vec![tier], ..LoadConfig::default() });
     Scenario { protocol, clients, ..base }
 }
 
-/// A run played to its end in sixty frames a second, each with its picture and its cards.
+/// Plays a run at 60 frames per second, and builds the view and the summary for each frame.
 ///
 /// # Panics
-/// If the scenario can't be run, or stops at a limit.
-pub fn in_frames(scenario: &Scenario) -> Run {
-    let mut run = started(scenario);
+/// If the scenario is invalid or hits one of the simulator's limits.
+pub fn run_frame_by_frame(scenario: &Scenario) -> Run {
+    let mut run = start_run(scenario);
     for frame in 1..=scenario.until.0 * 60 / 1_000_000 {
         run.seek(Time(frame * 1_000_000 / 60));
         core::hint::black_box((run.brief_view(), run.summary()));
     }
-    assert_eq!(run.cursor_time(), scenario.until, "it meets no limit");
+    assert_eq!(run.cursor_time(), scenario.until, "the run stopped at a limit");
     run
 }
 
-/// A run played to its end.
-///
-/// # Panics
-/// If the scenario can't be run.
-pub fn played(scenario: &Scenario) -> Run {
-    let mut run = started(scenario);
+/// Panics if the scenario is invalid.
+pub fn run_to_end(scenario: &Scenario) -> Run {
+    let mut run = start_run(scenario);
     run.seek(run.end_time());
     run
 }
 
-/// A lab's first frame, from the text in its page to the picture at the moment that it opens at.
+/// Does the work for a lab's first frame: decodes it, runs it to its poster and builds the view.
 ///
 /// # Panics
-/// If the text is not that of a lab.
-pub fn first_frame(code: &str) -> View {
+/// If the code is invalid.
+pub fn open_lab(code: &str) -> View {
     let lab = decode(code).expect("the golden file's labs can be read");
-    let mut run = started(&lab.scenario);
+    let mut run = start_run(&lab.scenario);
     run.seek(lab.poster);
     run.view()
 }
 
-/// The text of the lab whose scenario has the most actions.
-///
-/// # Panics
-/// If the golden file has no lab.
-pub fn a_lab(golden: &str) -> String {
-    let lines = Line::read_all(golden);
-    let actions = |code: &&String| decode(code).map_or(0, |lab: Lab| lab.scenario.script.len());
-    lines.iter().filter_map(Line::code).max_by_key(actions).expect("the golden file has labs").clone()
+/// Returns the code of the lab with the most actions in the golden file, which must contain a lab.
+pub fn largest_lab_code(golden: &str) -> String {
+    let lines = GoldenRun::parse_all(golden);
+    let action_count = |code: &&String| decode(code).map_or(0, |lab: Lab| lab.scenario.script.len());
+    lines.iter().filter_map(GoldenRun::code).max_by_key(action_count).expect("the golden file has labs").clone()
 }

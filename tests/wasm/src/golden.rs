@@ -1,8 +1,8 @@
-//! The golden file: one run a line, with the hash of its trace.
+//! The golden file: one run per line, with the hash of its trace.
 //!
 //! ```text
-//! lab <id> <hash> <the lab as the page carries it>
-//! random <protocol> <number> <hash>
+//! lab <id> <hash> <code>
+//! random <protocol> <seed> <hash>
 //! ```
 
 use core::fmt;
@@ -10,76 +10,57 @@ use core::fmt;
 use labs::Lab;
 use registry::{Scenario, random};
 
-/// A line of the golden file.
+/// One line of the golden file.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Line {
-    /// A lab of the course.
-    Lab {
-        /// Its id.
-        id: String,
-        /// Its hash.
-        hash: u64,
-        /// The lab as the page carries it.
-        code: String,
-    },
-    /// A random scenario.
-    Random {
-        /// Of which protocol.
-        name: String,
-        /// Which scenario.
-        number: u64,
-        /// Its hash.
-        hash: u64,
-    },
+pub enum GoldenRun {
+    /// A lab of the course. It is stored as a code because the WASM tests can't read `content/`.
+    Lab { id: String, hash: u64, code: String },
+    /// A scenario from [`random::scenario`].
+    Random { protocol: String, seed: u64, hash: u64 },
 }
 
-impl Line {
-    /// The line of a lab, with the hash that its run has here.
-    pub fn of_lab(lab: &Lab) -> Self {
-        Self::Lab { id: lab.id.clone(), hash: crate::hash(&lab.scenario), code: labs::encode(lab) }
+impl GoldenRun {
+    /// Runs the lab on this platform to compute its hash.
+    pub fn from_lab(lab: &Lab) -> Self {
+        Self::Lab { id: lab.id.clone(), hash: crate::trace_hash(&lab.scenario), code: labs::encode(lab) }
     }
 
-    /// The line of a random scenario, with the hash that its run has here.
-    pub fn of_random(name: &str, number: u64) -> Self {
-        Self::Random { name: name.to_owned(), number, hash: crate::hash(&random::scenario(name, number)) }
+    /// Runs the scenario on this platform to compute its hash.
+    pub fn from_random_scenario(protocol: &str, seed: u64) -> Self {
+        Self::Random { protocol: protocol.to_owned(), seed, hash: crate::trace_hash(&random::scenario(protocol, seed)) }
     }
 
-    /// Reads the lines of a golden file.
-    ///
-    /// # Panics
-    /// At a line that is none.
-    pub fn read_all(text: &str) -> Vec<Self> {
+    /// Panics on a malformed line.
+    pub fn parse_all(text: &str) -> Vec<Self> {
         text.lines()
-            .map(|line| Self::read(line).unwrap_or_else(|| panic!("not a line of a golden file: {line}")))
+            .map(|line| Self::parse(line).unwrap_or_else(|| panic!("malformed line in the golden file: {line}")))
             .collect()
     }
 
-    fn read(line: &str) -> Option<Self> {
-        let mut words = line.split(' ');
-        let line = match words.next()? {
+    fn parse(line: &str) -> Option<Self> {
+        let mut fields = line.split(' ');
+        let run = match fields.next()? {
             "lab" => Self::Lab {
-                id: words.next()?.to_owned(),
-                hash: u64::from_str_radix(words.next()?, 16).ok()?,
-                code: words.next()?.to_owned(),
+                id: fields.next()?.to_owned(),
+                hash: u64::from_str_radix(fields.next()?, 16).ok()?,
+                code: fields.next()?.to_owned(),
             },
             "random" => Self::Random {
-                name: words.next()?.to_owned(),
-                number: words.next()?.parse().ok()?,
-                hash: u64::from_str_radix(words.next()?, 16).ok()?,
+                protocol: fields.next()?.to_owned(),
+                seed: fields.next()?.parse().ok()?,
+                hash: u64::from_str_radix(fields.next()?, 16).ok()?,
             },
             _ => return None,
         };
-        words.next().is_none().then_some(line)
+        fields.next().is_none().then_some(run)
     }
 
-    /// The hash that the run must have.
     pub fn hash(&self) -> u64 {
         match self {
             Self::Lab { hash, .. } | Self::Random { hash, .. } => *hash,
         }
     }
 
-    /// A lab's code.
     pub fn code(&self) -> Option<&String> {
         match self {
             Self::Lab { code, .. } => Some(code),
@@ -87,28 +68,24 @@ impl Line {
         }
     }
 
-    /// The scenario: decoded from the page's code, or made from its number.
-    ///
-    /// # Panics
-    /// If the code does not decode.
+    /// Decodes or generates the scenario. Panics if a lab's code is invalid.
     pub fn scenario(&self) -> Scenario {
         match self {
             Self::Lab { id, code, .. } => {
-                let lab = labs::decode(code).unwrap_or_else(|bad| panic!("lab {id}: {bad}"));
-                assert_eq!(&lab.id, id, "the code is of another lab");
+                let lab = labs::decode(code).unwrap_or_else(|error| panic!("lab {id}: {error}"));
+                assert_eq!(&lab.id, id, "the code belongs to another lab");
                 lab.scenario
             }
-            Self::Random { name, number, .. } => random::scenario(name, *number),
+            Self::Random { protocol, seed, .. } => random::scenario(protocol, *seed),
         }
     }
 }
 
-/// As it stands in the file.
-impl fmt::Display for Line {
+impl fmt::Display for GoldenRun {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             Self::Lab { id, hash, code } => write!(f, "lab {id} {hash:016x} {code}"),
-            Self::Random { name, number, hash } => write!(f, "random {name} {number} {hash:016x}"),
+            Self::Random { protocol, seed, hash } => write!(f, "random {protocol} {seed} {hash:016x}"),
         }
     }
 }
