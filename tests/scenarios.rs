@@ -36,7 +36,7 @@ fn check_scenario(file: &Path) -> Result<(), Failed> {
     }
     let report = claims::replay_claims(&file_stem(file), &lab, &lab_claims);
     if !report.holds() {
-        let failures: Vec<String> = report.failed.iter().map(ToString::to_string).collect();
+        let failures: Vec<String> = report.failures.iter().map(ToString::to_string).collect();
         return Err(format!("{}\n\n{}", failures.join("\n"), render_transcript(&lab)?).into());
     }
     compare_with_saved(&file.with_extension("txt"), &render_transcript(&lab)?)
@@ -81,7 +81,7 @@ fn render_transcript(lab: &Lab) -> Result<String, Failed> {
     }
     writeln!(text, "\nAt {}:", run.cursor_time())?;
     let view = run.view();
-    for sentence in transcript::state(&view) {
+    for sentence in transcript::describe_state(&view) {
         writeln!(text, "  {sentence}")?;
     }
     for invariant in &view.invariants {

@@ -75,10 +75,10 @@ fn collect_files(dir: &Path, prefix: &str, files: &mut Vec<InputFile>) -> Result
     Ok(())
 }
 
-/// Returns the Rust code of a static `Embedded`, and appends the pages and sources to `texts`.
+/// Returns the Rust code of a static `EmbeddedFiles`, and appends the pages and sources to `texts`.
 fn generate_table(name: &str, mut files: Vec<InputFile>, texts: &mut Vec<u8>) -> Result<String, Box<dyn Error>> {
     files.sort_by(|a, b| a.embedded_path.cmp(&b.embedded_path));
-    let mut code = format!("static {name}: Embedded = Embedded {{ entries: &[\n");
+    let mut code = format!("static {name}: EmbeddedFiles = EmbeddedFiles {{ entries: &[\n");
     for InputFile { embedded_path, disk_path, gzip_path, len, .. } in &files {
         let storage = if is_page_or_source(embedded_path) {
             let start = texts.len();

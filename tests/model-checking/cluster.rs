@@ -26,7 +26,7 @@ use model::op::Admin;
 use protocol_raft::{
     AppendResult, DiskWrite, Entry, Message, PersistentState, Raft, RaftConfig, RaftProcess, Role, Server, Timer,
 };
-use sim::{Chance, Context, Digest, Disk as _, Effect, OpId, Process as _, ProcessId, Protocol as _, Time};
+use sim::{Context, Digest, Disk as _, Effect, KeyedRng, OpId, Process as _, ProcessId, Protocol as _, Time};
 use stateright::{Model, Property};
 
 use crate::invariants;
@@ -305,7 +305,7 @@ impl Node {
     fn step(&mut self, id: ProcessId, input: impl FnOnce(&mut Self, &mut Context<'_, RaftProcess>)) -> Vec<Packet> {
         let mut effects = Vec::new();
         // Any chance is as good as another: it draws only how long timers run, and that is not looked at.
-        input(self, &mut Context::new(id, Time::ZERO, Time::ZERO, Chance::new(0), &mut effects));
+        input(self, &mut Context::new(id, Time::ZERO, Time::ZERO, KeyedRng::new(0), &mut effects));
         let mut packets = Vec::new();
         for effect in effects {
             match effect {

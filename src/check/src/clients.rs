@@ -8,7 +8,9 @@ use model::op::OpRecord;
 use model::{Op, Outcome};
 use sim::{EventId, ProcessId, Time};
 
-use crate::history::{Datum, Event, Function, History, Kind, Level, Limits, Options, Recorder, Report, judge};
+use crate::history::{
+    Datum, Event, EventType, Function, History, Level, Limits, Options, Recorder, Report, check_history,
+};
 
 /// The longest history that [`ClientHistory::check`] accepts. The page runs that check between two frames.
 pub const OPS_MAX: usize = 400;
@@ -21,7 +23,7 @@ pub struct ClientHistory {
     /// Timestamps are in µs.
     pub history: History,
     /// For each operation in the history, the index of its [`OpRecord`].
-    pub records: Vec<usize>,
+    pub record_indexes: Vec<usize>,
     /// Whether there is an [`Op::Take`], which the consistency models don't define.
     has_take_ops: bool,
 }
@@ -32,7 +34,7 @@ struct OpEvent {
     event: EventId,
     record_index: usize,
     process: String,
-    kind: Kind,
+    kind: EventType,
 }
 
 impl ClientHistory {
@@ -42,7 +44,7 @@ impl ClientHistory {
     /// that operation may still take effect later.
     ///
     /// Events are in trace order, which also orders those that share a timestamp.
-    pub fn of(records: &[OpRecord], until: Time, client_name: &dyn Fn(ProcessId) -> String) -> Self {
+    pub fn from_records(records: &[OpRecord], until: Time, client_name: &dyn Fn(ProcessId) -> String) -> Self {
         let appended_keys: BTreeSet<&str> = records
             .iter()
             .filter_map(|record| match &record.op {
@@ -56,13 +58,15 @@ impl ClientHistory {
             let record = &records[op_event.record_index];
             let Some(invocation) = to_invocation(&record.op, &appended_keys) else { continue };
             let value = match (op_event.kind, &record.completion) {
-                (Kind::Ok, Some((_, Outcome::Value(value)))) => to_datum(value.as_deref(), invocation.is_text),
+                (EventType::Ok, Some((_, Outcome::Value(value)))) => to_datum(value.as_deref(), invocation.is_text),
                 // No write stores a list, so a read that returns siblings fails every register model.
-                (Kind::Ok, Some((_, Outcome::Siblings(values)))) => {
+                (EventType::Ok, Some((_, Outcome::Siblings(values)))) => {
                     Datum::List(values.iter().map(|value| to_datum(value.as_deref(), invocation.is_text)).collect())
                 }
-                (Kind::Ok, Some((_, Outcome::ConditionFailed(_)))) => Datum::Bool(false),
-                (Kind::Ok, Some((_, Outcome::Written))) if invocation.function == Function::Cas => Datum::Bool(true),
+                (EventType::Ok, Some((_, Outcome::ConditionFailed(_)))) => Datum::Bool(false),
+                (EventType::Ok, Some((_, Outcome::Written))) if invocation.function == Function::Cas => {
+                    Datum::Bool(true)
+                }
                 _ => invocation.value,
             };
             let event = Event {
@@ -75,25 +79,25 @@ impl ClientHistory {
             };
             let line = u32::try_from(op_event.record_index + 1).unwrap_or(u32::MAX);
             // A session has one operation open at a time, so the recorder has no reason to reject an event.
-            if recorder.take(line, event).is_ok() && op_event.kind == Kind::Invoke {
+            if recorder.record(line, event).is_ok() && op_event.kind == EventType::Invoke {
                 record_indexes.push(op_event.record_index);
             }
         }
-        let history = recorder.finish().renamed(&|process| {
+        let history = recorder.finish().with_process_names(&|process| {
             let id =
                 process.split(SESSION_SEPARATOR).next().and_then(|id| id.parse().ok()).map_or(ProcessId(0), ProcessId);
             client_name(id)
         });
         let has_take_ops =
             records.iter().any(|record| record.invoked_at <= until && matches!(record.op, Op::Take { .. }));
-        Self { history, records: record_indexes, has_take_ops }
+        Self { history, record_indexes, has_take_ops }
     }
 
     /// Checks the history against each of `levels`, within [`LIMITS`].
     ///
     /// # Errors
     /// Returns the reason if it can't be checked, such as `there are more than 400 operations`.
-    pub fn judge(&self, levels: &[Level]) -> Result<Report, String> {
+    pub fn check(&self, levels: &[Level]) -> Result<Report, String> {
         if !self.has_take_ops && self.history.ops().len() > OPS_MAX {
             return Err(["there are more than ", &OPS_MAX.to_string(), " operations"].concat());
         }
@@ -106,7 +110,7 @@ impl ClientHistory {
             return Err("the consistency models don't define `take`".to_owned());
         }
         let options = Options { limits, ..Options::default() };
-        judge(&self.history, levels, options).map_err(|_| "it is not the history of a store".to_owned())
+        check_history(&self.history, levels, options).map_err(|_| "it is not the history of a store".to_owned())
     }
 }
 
@@ -127,18 +131,18 @@ fn op_events(records: &[OpRecord], until: Time) -> Vec<OpEvent> {
         let process = [&record.id.client.0.to_string(), " ", &session.to_string()].concat();
         let mut add =
             |at, event, kind| events.push(OpEvent { at, event, record_index, process: process.clone(), kind });
-        add(record.invoked_at, record.invoke_event, Kind::Invoke);
+        add(record.invoked_at, record.invoke_event, EventType::Invoke);
         match (&record.completion, record.completion_event) {
             (Some((at, outcome)), Some(completion_event)) if *at <= until => {
                 let kind = match outcome {
-                    Outcome::Unknown => Kind::Info,
-                    Outcome::Refused => Kind::Fail,
+                    Outcome::Unknown => EventType::Info,
+                    Outcome::Refused => EventType::Fail,
                     Outcome::Written | Outcome::Value(_) | Outcome::Siblings(_) | Outcome::ConditionFailed(_) => {
-                        Kind::Ok
+                        EventType::Ok
                     }
                 };
                 add(*at, completion_event, kind);
-                *has_open_op = kind == Kind::Info;
+                *has_open_op = kind == EventType::Info;
             }
             _ => *has_open_op = true,
         }

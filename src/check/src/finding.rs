@@ -8,38 +8,38 @@ pub(crate) const NOT_YET: &str = "not yet";
 pub struct Finding {
     pub holds: bool,
     /// False if the run doesn't decide the predicate. Neither the predicate nor its negation holds then.
-    pub known: bool,
+    pub is_known: bool,
     /// The observed state as a clause, whether or not the predicate holds: `D leads in term 3; A leads in term 2`.
-    pub found: String,
+    pub description: String,
     /// Set for predicates that ask for a duration, a percentage or a count.
     pub progress: Option<Meter>,
 }
 
 impl Finding {
     pub(crate) fn new(holds: bool, description: String) -> Self {
-        Self { holds, known: true, found: description, progress: None }
+        Self { holds, is_known: true, description, progress: None }
     }
 
     pub(crate) fn unknown(description: String) -> Self {
-        Self { holds: false, known: false, found: description, progress: None }
+        Self { holds: false, is_known: false, description, progress: None }
     }
 
     /// Returns a finding that holds if the meter has reached its target.
     pub(crate) fn at_least(meter: Meter, description: String) -> Self {
-        Self { progress: Some(meter), ..Self::new(meter.got >= meter.wanted, description) }
+        Self { progress: Some(meter), ..Self::new(meter.current >= meter.target, description) }
     }
 
     /// Whether the description says only that an event hasn't happened yet.
-    pub fn awaits_event(&self) -> bool {
-        self.found == NOT_YET
+    pub fn is_awaiting_event(&self) -> bool {
+        self.description == NOT_YET
     }
 }
 
 /// Progress towards the value that a predicate asks for.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Meter {
-    pub got: u64,
-    pub wanted: u64,
+    pub current: u64,
+    pub target: u64,
     pub unit: Unit,
 }
 
@@ -52,6 +52,6 @@ pub enum Unit {
 
 impl Unit {
     pub(crate) const fn meter(self, current: u64, target: u64) -> Meter {
-        Meter { got: current, wanted: target, unit: self }
+        Meter { current, target, unit: self }
     }
 }

@@ -22,5 +22,5 @@ pub mod transactions;
 pub use clients::ClientHistory;
 pub use finding::{Finding, Meter, Unit};
 pub use predicate::{ClaimedRole, Gauge, Goal, NodeGauge, Predicate, SpanText};
-pub use progress::{Mark, Progress};
-pub use stop::Stop;
+pub use progress::{GoalProgress, GoalState};
+pub use stop::EarlyStop;

@@ -43,12 +43,12 @@ pub enum Measure {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Amount {
     Count(u64),
-    Length(Span),
+    Duration(Span),
     Percent(u64),
 }
 
 /// The syntax of every measure, for error messages and the authoring guide.
-pub const WORDS: [&str; 20] = [
+pub const MEASURE_PATTERNS: [&str; 20] = [
     "leaders",
     "elections",
     "acknowledged",
@@ -90,8 +90,8 @@ impl FromStr for Measure {
             ["unsettled", node] => Self::Unsettled(node.to_owned()),
             ["waits", client] => Self::Waits(client.to_owned()),
             ["figure", ref name @ ..] if !name.is_empty() => Self::Figure(name.join(" ")),
-            [metric, lasting] => {
-                let gauge = Gauge { since: None, lasting: parse_span(lasting)?, at_least: Some(0), at_most: None };
+            [metric, duration] => {
+                let gauge = Gauge { since: None, duration: parse_span(duration)?, at_least: Some(0), at_most: None };
                 Self::Metric(match metric {
                     "goodput" => Predicate::Goodput(gauge),
                     "offered" => Predicate::Offered(gauge),
@@ -99,18 +99,18 @@ impl FromStr for Measure {
                     _ => return Err(()),
                 })
             }
-            ["latency", percentile, lasting] => Self::Metric(Predicate::Latency {
+            ["latency", percentile, duration] => Self::Metric(Predicate::Latency {
                 percentile: percentile.parse().map_err(|_| ())?,
                 since: None,
-                lasting: parse_span(lasting)?,
+                duration: parse_span(duration)?,
                 at_least: Some(SpanText(Span::ZERO)),
                 at_most: None,
             }),
-            [metric, node, lasting] => {
+            [metric, node, duration] => {
                 let gauge = NodeGauge {
                     node: node.to_owned(),
                     since: None,
-                    lasting: parse_span(lasting)?,
+                    duration: parse_span(duration)?,
                     at_least: Some(0),
                     at_most: None,
                 };
@@ -133,7 +133,7 @@ fn parse_span(text: &str) -> Result<SpanText, ()> {
 
 impl Measure {
     /// Returns the value at the run's cursor, or `None` if the node or client doesn't exist or there is no data.
-    pub fn of(&self, run: &Run) -> Option<Amount> {
+    pub fn evaluate(&self, run: &Run) -> Option<Amount> {
         let predicate = if let Self::Metric(predicate) = self { Some(predicate) } else { None };
         Facts::at_cursor(run, predicate).measure(self)
     }
@@ -143,14 +143,14 @@ impl Facts {
     fn measure(&self, measure: &Measure) -> Option<Amount> {
         const ZERO: SpanText = SpanText(Span::ZERO);
         // A predicate's progress meter holds the measured value, whatever its target is.
-        let meter_value = |predicate: Predicate| self.evaluate(&predicate).progress.map(|meter| meter.got);
-        let meter_duration = |predicate| meter_value(predicate).map(|us| Amount::Length(Span(us)));
+        let meter_value = |predicate: Predicate| self.evaluate(&predicate).progress.map(|meter| meter.current);
+        let meter_duration = |predicate| meter_value(predicate).map(|us| Amount::Duration(Span(us)));
         match measure {
             Measure::Leaders => meter_value(Predicate::Leaders(0)).map(Amount::Count),
             Measure::Elections => meter_value(Predicate::ElectionsAtLeast(0)).map(Amount::Count),
             Measure::Acknowledged => meter_value(Predicate::Acknowledged(0)).map(Amount::Count),
             Measure::NoLeaderFor => meter_duration(Predicate::NoLeaderFor(ZERO)),
-            Measure::LeadersAtOnce => meter_duration(Predicate::LeadersAtOnce { count: 2, lasting: ZERO }),
+            Measure::LeadersAtOnce => meter_duration(Predicate::LeadersAtOnce { count: 2, duration: ZERO }),
             Measure::NoCommitFor => meter_duration(Predicate::NoCommitFor(ZERO)),
             Measure::Available(since) => {
                 let (with_commit, total) = self.count_intervals_with_commit(*since, Span::from_millis(50));
@@ -163,14 +163,14 @@ impl Facts {
             }
             Measure::Waits(client) => {
                 self.client(client)?;
-                meter_duration(Predicate::Waits { client: client.clone(), lasting: ZERO })
+                meter_duration(Predicate::Waits { client: client.clone(), duration: ZERO })
             }
             Measure::Figure(name) => u64::try_from(self.figure(name)?).ok().map(Amount::Count),
             Measure::Metric(predicate) => {
                 let value = meter_value(predicate.clone())?;
                 Some(match predicate {
                     Predicate::Goodput(_) | Predicate::Share(_) | Predicate::Utilisation(_) => Amount::Percent(value),
-                    Predicate::Latency { .. } => Amount::Length(Span(value)),
+                    Predicate::Latency { .. } => Amount::Duration(Span(value)),
                     _ => Amount::Count(value),
                 })
             }
@@ -184,7 +184,7 @@ mod tests {
 
     #[test]
     fn every_pattern_parses_and_malformed_text_does_not() {
-        for pattern in WORDS {
+        for pattern in MEASURE_PATTERNS {
             let text = pattern.replace("<since>", "1s").replace("<length>", "5s").replace("<percent>", "99");
             let text = text.replace("<node>", "A").replace("<client>", "c1");
             assert!(text.parse::<Measure>().is_ok(), "{text}");

@@ -10,7 +10,7 @@ use crate::finding::Finding;
 use crate::predicate::{Goal, Predicate};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Mark {
+pub enum GoalState {
     /// A [`Goal::Reach`] that hasn't held yet.
     Open,
     /// A [`Goal::Reach`] that was first seen to hold at this time.
@@ -26,8 +26,8 @@ pub enum Mark {
 /// Call [`Self::update`] whenever the cursor moves. Rewinding undoes later results, so a reader can go back and try
 /// something else. After switching to another branch, start with a new value.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Progress {
-    goals: Vec<(Mark, Option<Finding>)>,
+pub struct GoalProgress {
+    goals: Vec<(GoalState, Option<Finding>)>,
     quoted_events: QuotedEvents,
 }
 
@@ -38,15 +38,15 @@ impl Goal {
         }
     }
 
-    fn initial_status(&self) -> Mark {
+    fn initial_status(&self) -> GoalState {
         match self {
-            Self::Reach(_) => Mark::Open,
-            Self::Keep(_) => Mark::Kept,
+            Self::Reach(_) => GoalState::Open,
+            Self::Keep(_) => GoalState::Kept,
         }
     }
 }
 
-impl Progress {
+impl GoalProgress {
     pub fn new<'g>(goals: impl IntoIterator<Item = &'g Goal>) -> Self {
         let goals = goals.into_iter().map(|goal| (goal.initial_status(), None)).collect();
         Self { goals, quoted_events: QuotedEvents::default() }
@@ -58,18 +58,18 @@ impl Progress {
         let facts = Facts::gather(run, predicates, mem::take(&mut self.quoted_events));
         let at = facts.at();
         for ((status, latest_finding), goal) in self.goals.iter_mut().zip(goals) {
-            if matches!(status, Mark::Reached(decided_at) | Mark::Lost(decided_at) if *decided_at > at) {
+            if matches!(status, GoalState::Reached(decided_at) | GoalState::Lost(decided_at) if *decided_at > at) {
                 *status = goal.initial_status();
             }
-            if matches!(status, Mark::Reached(_) | Mark::Lost(_)) {
+            if matches!(status, GoalState::Reached(_) | GoalState::Lost(_)) {
                 continue;
             }
             let finding = facts.evaluate(goal.predicate());
             *status = match (goal, finding.holds) {
-                (Goal::Reach(_), true) => Mark::Reached(at),
-                (Goal::Reach(_), false) => Mark::Open,
-                (Goal::Keep(_), false) if finding.known => Mark::Lost(at),
-                (Goal::Keep(_), _) => Mark::Kept,
+                (Goal::Reach(_), true) => GoalState::Reached(at),
+                (Goal::Reach(_), false) => GoalState::Open,
+                (Goal::Keep(_), false) if finding.is_known => GoalState::Lost(at),
+                (Goal::Keep(_), _) => GoalState::Kept,
             };
             *latest_finding = Some(finding);
         }
@@ -77,26 +77,26 @@ impl Progress {
     }
 
     /// Returns each goal's status and its latest finding, which is `None` before the first update.
-    pub fn goals(&self) -> &[(Mark, Option<Finding>)] {
+    pub fn goals(&self) -> &[(GoalState, Option<Finding>)] {
         &self.goals
     }
 
     /// Whether every `Reach` goal is reached and every `Keep` goal is known to hold. At least one must be reached.
-    pub fn passed(&self) -> bool {
+    pub fn is_passed(&self) -> bool {
         let mut has_reached_any = false;
         for (status, finding) in &self.goals {
             match status {
-                Mark::Open | Mark::Lost(_) => return false,
-                Mark::Kept if finding.as_ref().is_some_and(|finding| !finding.known) => return false,
-                Mark::Reached(_) => has_reached_any = true,
-                Mark::Kept => {}
+                GoalState::Open | GoalState::Lost(_) => return false,
+                GoalState::Kept if finding.as_ref().is_some_and(|finding| !finding.is_known) => return false,
+                GoalState::Reached(_) => has_reached_any = true,
+                GoalState::Kept => {}
             }
         }
         has_reached_any
     }
 
     /// Whether a `Keep` goal has failed, so that the reader has to rewind.
-    pub fn lost(&self) -> bool {
-        self.goals.iter().any(|(status, _)| matches!(status, Mark::Lost(_)))
+    pub fn is_lost(&self) -> bool {
+        self.goals.iter().any(|(status, _)| matches!(status, GoalState::Lost(_)))
     }
 }

@@ -8,26 +8,26 @@ use sim::{EventId, Time};
 
 /// The point at which a run, or the check of a run, was cut short.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Stop {
+pub struct EarlyStop {
     pub at: Time,
     /// A clause that names the limit.
-    pub why: String,
+    pub reason: String,
 }
 
-impl fmt::Display for Stop {
+impl fmt::Display for EarlyStop {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "the run stopped at {}: {}", self.at, self.why)
+        write!(f, "the run stopped at {}: {}", self.at, self.reason)
     }
 }
 
-impl Stop {
+impl EarlyStop {
     /// Returns the stop if the part of the run simulated so far ends in one.
-    pub fn of(run: &Run) -> Option<Self> {
+    pub fn find(run: &Run) -> Option<Self> {
         let last = run.event(EventId(event_count(run).checked_sub(1)?))?;
         if last.kind != EventKind::RunHalted {
             return None;
         }
-        Some(Self { at: last.at, why: run.overview().halted_by?.to_string() })
+        Some(Self { at: last.at, reason: run.overview().halted_by?.to_string() })
     }
 }
 
@@ -35,10 +35,10 @@ impl Stop {
 ///
 /// # Errors
 /// Returns the reason, as a clause, if the run ends or stops too early.
-pub fn reach(run: &mut Run, at: Time) -> Result<(), String> {
+pub fn try_seek(run: &mut Run, at: Time) -> Result<(), String> {
     run.seek(at);
     // A run that stopped exactly at `at` hasn't processed all the events of that instant.
-    match Stop::of(run).filter(|stop| stop.at <= at) {
+    match EarlyStop::find(run).filter(|stop| stop.at <= at) {
         Some(stop) => Err(stop.to_string()),
         None if at > run.end_time() => Err(format!("the run ends at {}", run.end_time())),
         None => Ok(()),

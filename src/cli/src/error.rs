@@ -26,8 +26,8 @@ impl CliError {
     }
 }
 
-impl From<history_formats::Problem> for CliError {
-    fn from(error: history_formats::Problem) -> Self {
+impl From<history_formats::ReadError> for CliError {
+    fn from(error: history_formats::ReadError) -> Self {
         Self(error.to_string())
     }
 }

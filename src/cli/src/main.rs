@@ -10,19 +10,8 @@
 mod commands;
 mod error;
 mod output;
-#[cfg(feature = "finish")]
-mod own_course;
-mod prerender;
 mod server;
 mod stock;
-
-mod out {
-    pub(crate) use crate::output::{eprintln as complain, println as line};
-}
-#[cfg(feature = "finish")]
-mod problem {
-    pub(crate) use crate::error::CliError as Problem;
-}
 
 use std::process::ExitCode;
 

@@ -24,17 +24,5 @@ pub use load::{Stock, text_file};
 pub use problem::{Problem, ProblemKind};
 pub use types::*;
 
-// Aliases.
-use types as course;
-pub mod saved {
-    pub use crate::load::text_file::{decode as text_of, read as text};
-}
-pub mod whole {
-    pub use crate::checks::teaching::teaching_warnings as missing;
-    pub fn practice_minutes(page: &crate::Page) -> Option<usize> {
-        page.practice_minutes()
-    }
-}
-
 #[cfg(test)]
 mod tests;

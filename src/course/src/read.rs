@@ -71,8 +71,8 @@ fn read_course(folder: &Folder<'_>, cache: &mut ReadCache) -> Option<Course> {
         glossary: Vec::new(),
         routes,
         symptoms,
-        moved: redirects,
-        frozen: frozen_labs,
+        redirects,
+        frozen_labs,
         repairs,
         warnings: Vec::new(),
     };

@@ -82,7 +82,7 @@ impl AttackResult {
     fn record(&mut self, report: Report, warn: &mut dyn FnMut(Warning)) {
         match report {
             Report::Run(run) => self.outcomes.push(run.outcome),
-            Report::Replayed { code, sequence, facts } => {
+            Report::Replayed { code, sequence, violation: facts } => {
                 self.story = sequence.story.into_iter().map(|(_, line)| line).collect();
                 self.code = Some(code);
                 self.facts = facts;

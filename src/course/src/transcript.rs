@@ -43,12 +43,12 @@ impl Transcript {
             lines.retain(|line| !matches!(line.kind, EventKind::ClientOp | EventKind::RequestStep | EventKind::Commit));
         }
         let omitted_count = total_count - lines.len();
-        Ok(Self { lines, omitted_count, state: state(&run.view()) })
+        Ok(Self { lines, omitted_count, state: describe_state(&run.view()) })
     }
 }
 
 /// Returns one sentence for each node, followed by one for each client that is waiting for a response.
-pub fn state(view: &View) -> Vec<String> {
+pub fn describe_state(view: &View) -> Vec<String> {
     let nodes = view.nodes.iter().map(|node| describe_node(node, view));
     let clients = view.clients.iter().filter_map(|client| {
         let (request, since) = client.pending_op.as_ref().filter(|(_, since)| *since < view.at)?;

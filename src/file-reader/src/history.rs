@@ -6,7 +6,7 @@ use std::io::{self, Read};
 use check::history::{Level, Limits, ModelKind, Options, Recorder, Verdict};
 use check::transactions;
 use history_formats::transactions::report as transaction_report;
-use history_formats::{First, Pairs, Reading, Recorded, first, report};
+use history_formats::{InitialValue, PairMode, ReadOptions, RecordedEvents, initial, report};
 use labs::file_reader_report::FileReport;
 
 use crate::summary;
@@ -46,25 +46,28 @@ struct HistoryFile<'a> {
 impl HistoryFile<'_> {
     fn read_and_check(&self, bytes: &[u8], options: CheckOptions<'_>) -> Result<FileReport, String> {
         let initial = options.initial.lines().map(str::trim).filter(|line| !line.is_empty()).map(str::parse);
-        let initial: Vec<First> = initial.collect::<Result<_, _>>().map_err(|error| format!("`--initial`: {error}"))?;
-        let kind = ModelKind::ALL.into_iter().find(|kind| kind.word() == options.model);
-        let pairs: Option<Pairs> = options.pairs.parse().ok();
+        let initial: Vec<InitialValue> =
+            initial.collect::<Result<_, _>>().map_err(|error| format!("`--initial`: {error}"))?;
+        let kind = ModelKind::ALL.into_iter().find(|kind| kind.name() == options.model);
+        let pairs: Option<PairMode> = options.pairs.parse().ok();
 
         let reader = ProgressReader { bytes, bytes_read: 0, on_progress: self.on_progress };
-        let text = history_formats::text(reader).map_err(|error| self.format_error(error))?;
+        let text = history_formats::decode(reader).map_err(|error| self.format_error(error))?;
         let mut text = text.take(UNPACKED_BYTES_MAX + 1);
-        let recorded = history_formats::read(&mut text, Reading { pairs, is_exact: false });
+        let recorded = history_formats::read(&mut text, ReadOptions { pairs, is_exact: false });
         if text.limit() == 0 {
             return Ok(FileReport::TooLong {
                 why: format!("It unpacks to more than {} MiB.", UNPACKED_BYTES_MAX >> 20),
             });
         }
         match recorded.map_err(|error| self.format_error(error))? {
-            Recorded::Operations(recorder, assumptions) => self.check_operations(recorder, assumptions, &initial, kind),
-            Recorded::Transactions(_) if kind.is_some() || pairs.is_some() => {
+            RecordedEvents::Operations(recorder, assumptions) => {
+                self.check_operations(recorder, assumptions, &initial, kind)
+            }
+            RecordedEvents::Transactions(_) if kind.is_some() || pairs.is_some() => {
                 Err(self.format_error("has transactions, but `--model` and `--pairs` only apply to single operations"))
             }
-            Recorded::Transactions(recorder) => self.check_transactions(recorder, &initial),
+            RecordedEvents::Transactions(recorder) => self.check_transactions(recorder, &initial),
         }
     }
 
@@ -72,37 +75,41 @@ impl HistoryFile<'_> {
         &self,
         recorder: Recorder,
         mut notes: Vec<String>,
-        initial: &[First],
+        initial: &[InitialValue],
         kind: Option<ModelKind>,
     ) -> Result<FileReport, String> {
         let (history, initial_value_notes) =
-            first::history(recorder, initial, Reading::default()).map_err(|error| error.0)?;
+            initial::finish_history(recorder, initial, ReadOptions::default()).map_err(|error| error.0)?;
         notes.extend(initial_value_notes);
-        (self.on_progress)(FileReport::Judging { size: report::size(&history) });
-        let options = Options { kind, limits: LIMITS, threads: 1 };
+        (self.on_progress)(FileReport::Checking { size: report::describe_size(&history) });
+        let options = Options { model: kind, limits: LIMITS, threads: 1 };
         let check_levels =
-            |levels| check::history::judge(&history, levels, options).map_err(|error| self.format_error(error));
+            |levels| check::history::check_history(&history, levels, options).map_err(|error| self.format_error(error));
         let mut report = check_levels(&[Level::Linearizable])?;
-        notes.extend(first::hint(&history, &report));
+        notes.extend(initial::suggest_initial_value(&history, &report));
         let mut checked = summary::summarize_operations(&history, &report, notes);
         if report.verdict(Level::Linearizable) == Some(&Verdict::Holds) {
             // Linearizability implies all the weaker levels.
             report.verdicts = Level::ALL.map(|level| (level, Verdict::Holds)).into();
         } else {
             // The weaker levels can take much longer.
-            (self.on_progress)(FileReport::Partly(Box::new(checked.clone())));
+            (self.on_progress)(FileReport::PartlyChecked(Box::new(checked.clone())));
             report = check_levels(&Level::ALL)?;
         }
         checked.levels = summary::level_verdicts(&history, &report);
-        Ok(FileReport::Judged(Box::new(checked)))
+        Ok(FileReport::Checked(Box::new(checked)))
     }
 
-    fn check_transactions(&self, recorder: transactions::Recorder, initial: &[First]) -> Result<FileReport, String> {
-        let history = first::transactions(recorder, initial).map_err(|error| error.0)?;
-        (self.on_progress)(FileReport::Judging { size: transaction_report::size(&history) });
-        let report = transactions::judge(&history, transactions::Level::StrictSerializable, LIMITS);
-        let notes = transaction_report::notes(&history, &report, !initial.is_empty());
-        Ok(FileReport::Judged(Box::new(summary::summarize_transactions(&history, &report, notes))))
+    fn check_transactions(
+        &self,
+        recorder: transactions::Recorder,
+        initial: &[InitialValue],
+    ) -> Result<FileReport, String> {
+        let history = initial::finish_transactions(recorder, initial).map_err(|error| error.0)?;
+        (self.on_progress)(FileReport::Checking { size: transaction_report::describe_size(&history) });
+        let report = transactions::check_transactions(&history, transactions::Level::StrictSerializable, LIMITS);
+        let notes = transaction_report::collect_notes(&history, &report, !initial.is_empty());
+        Ok(FileReport::Checked(Box::new(summary::summarize_transactions(&history, &report, notes))))
     }
 
     fn format_error(&self, message: impl Display) -> String {

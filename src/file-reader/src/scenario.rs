@@ -1,6 +1,6 @@
 //! Detects and reads a scenario: a lab file as `cutset run` accepts it, on its own or in a Markdown code block.
 
-use course::saved;
+use course::text_file;
 use labs::file_reader_report::FileReport;
 use labs::{decode_run, encode_run};
 
@@ -17,7 +17,7 @@ pub(crate) enum LooksLikeScenario {
 /// Classifies a file by its content. Its name only decides which parser's errors are shown.
 pub(crate) fn detect(file_name: &str, bytes: &[u8]) -> LooksLikeScenario {
     let text =
-        saved::text_of(file_name, bytes.to_vec()).unwrap_or_else(|_| String::from_utf8_lossy(bytes).into_owned());
+        text_file::decode(file_name, bytes.to_vec()).unwrap_or_else(|_| String::from_utf8_lossy(bytes).into_owned());
     let toml = extract_toml(&text);
     let is_toml = starts_as_toml(&toml);
     if find_opening_fence(&text, "lab").is_some()
@@ -82,7 +82,7 @@ fn try_read(file_name: &str, bytes: &[u8]) -> Result<FileReport, Vec<String>> {
             SCENARIO_BYTES_MAX >> 20
         )]);
     }
-    let text = saved::text_of(file_name, bytes.to_vec()).map_err(|problem| vec![problem.to_string()])?;
+    let text = text_file::decode(file_name, bytes.to_vec()).map_err(|problem| vec![problem.to_string()])?;
     let (lab, _claims) = course::lab_file::parse(file_name, &extract_toml(&text))
         .map_err(|problems| problems.iter().map(ToString::to_string).collect::<Vec<_>>())?;
     let code = encode_run(&lab.scenario, lab.poster);

@@ -2,9 +2,9 @@ use std::cell::RefCell;
 use std::fmt::Write as _;
 
 use check::ClientHistory;
-use check::history::{Answer, Call, Datum, End};
+use check::history::{Call, Completion, Datum, Response};
 use labs::decode_run;
-use labs::file_reader_report::{Judged, Role, Verdict};
+use labs::file_reader_report::{CheckedHistory, Role, Verdict};
 use serde_json::json;
 
 use super::*;
@@ -26,9 +26,9 @@ fn final_report(name: &str, bytes: impl AsRef<[u8]>) -> FileReport {
     all_reports(name, bytes, CheckOptions::default()).pop().unwrap()
 }
 
-fn check_history(text: &str, options: CheckOptions<'_>) -> Judged {
+fn check_history(text: &str, options: CheckOptions<'_>) -> CheckedHistory {
     match all_reports("h", text, options).pop() {
-        Some(FileReport::Judged(checked)) => *checked,
+        Some(FileReport::Checked(checked)) => *checked,
         other => panic!("{other:?}"),
     }
 }
@@ -62,7 +62,7 @@ fn a_scenario_error_names_its_line_in_the_file() {
     assert!(error_text("a", format!("Text.\n```lab\n{misspelled}```")).starts_with("a:9: unknown key `sede`"));
     assert!(error_text("a", SCENARIO.replace("protocol = \"quorum\"", "")).contains("`protocol` is missing"));
     assert!(error_text("a.toml", "").contains("is missing"));
-    assert!(error_text("a", "").contains("has no event in it"));
+    assert!(error_text("a", "").contains("has no events"));
 }
 
 #[test]
@@ -101,14 +101,15 @@ fn a_scenario_may_have_one_mebibyte_and_no_more() {
 
 #[test]
 fn a_log_that_begins_like_a_scenario_is_a_history() {
-    assert!(matches!(final_report("a", format!("```\n{STALE_READ}```")), FileReport::Judged(_)));
-    assert!(matches!(final_report("a.toml", format!("seed = 4\n{STALE_READ}")), FileReport::Judged(_)));
+    assert!(matches!(final_report("a", format!("```\n{STALE_READ}```")), FileReport::Checked(_)));
+    assert!(matches!(final_report("a.toml", format!("seed = 4\n{STALE_READ}")), FileReport::Checked(_)));
 }
 
 #[test]
 fn the_strongest_level_is_reported_before_the_others() {
     let reports = all_reports("h", STALE_READ, CheckOptions::default());
-    let [FileReport::Judging { .. }, FileReport::Partly(partial), FileReport::Judged(checked)] = &reports[..] else {
+    let [FileReport::Checking { .. }, FileReport::PartlyChecked(partial), FileReport::Checked(checked)] = &reports[..]
+    else {
         panic!("{reports:?}")
     };
     assert_eq!((partial.levels.len(), checked.levels.len()), (1, 8));
@@ -119,16 +120,19 @@ fn the_strongest_level_is_reported_before_the_others() {
 
 #[test]
 fn only_a_simple_self_contained_violation_becomes_an_exercise() {
-    assert_eq!(check_history(STALE_READ, CheckOptions::default()).board.unwrap().lanes[2], ("C2".into(), "C2".into()));
+    assert_eq!(
+        check_history(STALE_READ, CheckOptions::default()).exercise.unwrap().lanes[2],
+        ("C2".into(), "C2".into())
+    );
     let with_long_value = STALE_READ.replace('3', "123456789");
     let with_cas = STALE_READ.replace("write 4", "cas [3 4]");
     for text in [&with_long_value, &with_cas] {
-        assert!(check_history(text, CheckOptions::default()).board.is_none(), "{text}");
+        assert!(check_history(text, CheckOptions::default()).exercise.is_none(), "{text}");
     }
     // An exercise has no initial values, so the read of 0 would fail there for a different reason.
     let from_zero = "1 invoke write 4\n1 ok write 4\n2 invoke read nil\n2 ok read 0\n";
     let from_zero = check_history(from_zero, CheckOptions { initial: "0", ..CheckOptions::default() });
-    assert!(from_zero.levels[0].verdict == Verdict::Fails && from_zero.board.is_none());
+    assert!(from_zero.levels[0].verdict == Verdict::Fails && from_zero.exercise.is_none());
 }
 
 #[test]
@@ -145,7 +149,7 @@ fn record_example_history() -> String {
     let mut run = lab.scenario.start().unwrap();
     run.seek(run.end_time());
     let name = |id: sim::ProcessId| (usize::from(id.0) + 1 - lab.scenario.nodes.len()).to_string();
-    let history = ClientHistory::of(&run.op_history(), run.cursor_time(), &name).history;
+    let history = ClientHistory::from_records(&run.op_history(), run.cursor_time(), &name).history;
     let to_json = |datum: &Datum| match datum {
         Datum::Int(number) => json!(number),
         Datum::Text(text) => json!(text),
@@ -153,20 +157,20 @@ fn record_example_history() -> String {
     };
     let mut events = Vec::new();
     for op in history.ops() {
-        let (function, request_value, response_value) = match (op.call, op.answer()) {
+        let (function, request_value, response_value) = match (op.call, op.response()) {
             (Call::Write(value), _) => ("write", to_json(history.value(value)), to_json(history.value(value))),
-            (_, Some(Answer::Found(value))) => ("read", json!(null), to_json(history.value(value))),
+            (_, Some(Response::Found(value))) => ("read", json!(null), to_json(history.value(value))),
             _ => ("read", json!(null), json!(null)),
         };
-        let kind = match op.end {
-            End::Ok(_) => "ok",
-            End::Failed => "fail",
-            End::Unknown => "info",
+        let kind = match op.completion {
+            Completion::Ok(_) => "ok",
+            Completion::Failed => "fail",
+            Completion::Unknown => "info",
         };
         events.push((op.invoked, op, "invoke", function, request_value));
         events.extend(op.ended.map(|ended| (ended, op, kind, function, response_value)));
     }
-    events.sort_by_key(|(event, ..)| event.place);
+    events.sort_by_key(|(event, ..)| event.position);
     let mut text = String::new();
     for (event, op, kind, function, value) in events {
         let process = &history.processes()[op.process as usize];
@@ -187,5 +191,5 @@ fn the_example_is_the_history_of_a_run_and_can_be_dragged() {
         std::fs::read_to_string(EXAMPLE_PATH).unwrap() == text,
         "the run has changed: regenerate with UPDATE_EXAMPLE=1"
     );
-    assert!(check_history(&text, CheckOptions::default()).board.is_some());
+    assert!(check_history(&text, CheckOptions::default()).exercise.is_some());
 }

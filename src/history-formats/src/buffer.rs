@@ -2,7 +2,7 @@
 
 use std::io::Read;
 
-use crate::Problem;
+use crate::ReadError;
 use crate::scanner::Scanner;
 
 /// The minimum size of a read.
@@ -44,19 +44,19 @@ impl<R: Read> Buffer<R> {
     }
 
     /// Reads more input. It doubles the unconsumed part, so that a long event is rescanned only a few times.
-    pub(crate) fn fill(&mut self) -> Result<(), Problem> {
+    pub(crate) fn fill(&mut self) -> Result<(), ReadError> {
         self.bytes.drain(..self.offset);
         self.offset = 0;
         let line = self.line;
         if self.bytes.len() > EVENT_BYTES_MAX {
             let max_mib = EVENT_BYTES_MAX >> 20;
-            return Err(Problem(format!(
+            return Err(ReadError(format!(
                 "line {line}: this entry is longer than {max_mib} MiB; is a bracket or a quote not closed?"
             )));
         }
         let length = self.bytes.len().max(CHUNK_BYTES);
         let bytes_read = self.input.by_ref().take(length as u64).read_to_end(&mut self.bytes);
-        let bytes_read = bytes_read.map_err(|error| Problem(format!("can't be read after line {line}: {error}")))?;
+        let bytes_read = bytes_read.map_err(|error| ReadError(format!("can't be read after line {line}: {error}")))?;
         self.is_at_eof = bytes_read == 0;
         if self.line == 1 && self.bytes.contains(&b'\r') && !self.bytes.contains(&b'\n') {
             self.line_terminator = b'\r';

@@ -3,10 +3,10 @@
 use check::history::Recorder;
 use check::transactions;
 
-use crate::Problem;
+use crate::ReadError;
 use crate::event::{is_transaction, parse_event};
 use crate::fields::Fields;
-use crate::pairs::{PairRecorder, Pairs};
+use crate::pairs::{PairMode, PairRecorder};
 use crate::sessions::Sessions;
 use crate::transactions::event::parse_transaction_event;
 use crate::workload::describe_unsupported;
@@ -15,7 +15,7 @@ use crate::workload::describe_unsupported;
 const LOOKAHEAD_EVENTS: u32 = 1_000;
 
 /// The recorded events of a file. Its first client event decides the variant.
-pub enum Recorded {
+pub enum RecordedEvents {
     /// Single operations, with notes on the assumptions made while reading them.
     Operations(Recorder, Vec<String>),
     Transactions(transactions::Recorder),
@@ -29,11 +29,11 @@ pub(crate) struct Collector {
     event_count: u32,
     is_exact: bool,
     /// The first error, and the number of events still to examine before it is reported.
-    deferred_error: Option<(Problem, u32)>,
+    deferred_error: Option<(ReadError, u32)>,
 }
 
 impl Collector {
-    pub(crate) fn new(pairs: Option<Pairs>, is_exact: bool) -> Self {
+    pub(crate) fn new(pairs: Option<PairMode>, is_exact: bool) -> Self {
         Self {
             operations: PairRecorder::new(pairs),
             sessions: Sessions::default(),
@@ -49,7 +49,7 @@ impl Collector {
     }
 
     /// Returns the error that [`Self::push`] is still holding back, if any.
-    pub(crate) fn take_deferred_error(&mut self) -> Option<Problem> {
+    pub(crate) fn take_deferred_error(&mut self) -> Option<ReadError> {
         self.deferred_error.take().map(|(error, _)| error)
     }
 
@@ -57,7 +57,7 @@ impl Collector {
     ///
     /// An unsupported workload often shows up first as a read with a strange value. So an error is held back for a
     /// while, in case a later event identifies the workload and allows a more helpful message.
-    pub(crate) fn push(&mut self, line: u32, fields: &Fields<'_>) -> Result<bool, Problem> {
+    pub(crate) fn push(&mut self, line: u32, fields: &Fields<'_>) -> Result<bool, ReadError> {
         let (error, events_left) = match self.deferred_error.take() {
             Some(deferred_error) => deferred_error,
             None => match self.record(line, fields) {
@@ -66,7 +66,7 @@ impl Collector {
             },
         };
         match describe_unsupported(fields) {
-            Some(message) => Err(Problem(format!("line {line}: {message}"))),
+            Some(message) => Err(ReadError(format!("line {line}: {message}"))),
             None if events_left == 0 => Err(error),
             None => {
                 self.deferred_error = Some((error, events_left - 1));
@@ -75,15 +75,15 @@ impl Collector {
         }
     }
 
-    fn record(&mut self, line: u32, fields: &Fields<'_>) -> Result<bool, Problem> {
-        let with_line = |message| Problem(format!("line {line}: {message}"));
+    fn record(&mut self, line: u32, fields: &Fields<'_>) -> Result<bool, ReadError> {
+        let with_line = |message| ReadError(format!("line {line}: {message}"));
         if self.event_count == 0 {
             self.transactions = is_transaction(fields).then(|| transactions::Recorder::new(self.is_exact));
         }
         if let Some(recorder) = &mut self.transactions {
             let event = parse_transaction_event(fields, |client| recorder.is_open(client));
             let Some(event) = event.map_err(with_line)? else { return Ok(false) };
-            recorder.record(line, event).map_err(|error| Problem(error.to_string()))?;
+            recorder.record(line, event).map_err(|error| ReadError(error.to_string()))?;
         } else {
             let event =
                 parse_event(fields, |client| self.operations.open_function(&self.sessions.process_name(client)));
@@ -95,11 +95,14 @@ impl Collector {
         Ok(true)
     }
 
-    pub(crate) fn finish(self) -> Recorded {
+    pub(crate) fn finish(self) -> RecordedEvents {
         if let Some(recorder) = self.transactions {
-            return Recorded::Transactions(recorder);
+            return RecordedEvents::Transactions(recorder);
         }
         let (recorder, pairs_note) = self.operations.finish();
-        Recorded::Operations(recorder, pairs_note.map(str::to_owned).into_iter().chain(self.sessions.note()).collect())
+        RecordedEvents::Operations(
+            recorder,
+            pairs_note.map(str::to_owned).into_iter().chain(self.sessions.note()).collect(),
+        )
     }
 }

@@ -4,7 +4,7 @@ use std::io::{self, Cursor, Read};
 
 use flate2::read::MultiGzDecoder;
 
-use crate::Problem;
+use crate::ReadError;
 
 /// The magic numbers of unsupported file types, each with its error message.
 const UNSUPPORTED_FILES: [(&[u8], &str); 6] = [
@@ -22,7 +22,7 @@ type Input<'i> = Box<dyn Read + 'i>;
 ///
 /// # Errors
 /// Fails if the first bytes can't be read, or identify an unsupported file type.
-pub fn text<'i>(input: impl Read + 'i) -> Result<Input<'i>, Problem> {
+pub fn decode<'i>(input: impl Read + 'i) -> Result<Input<'i>, ReadError> {
     let (head, input) = peek(Box::new(input))?;
     if !head.starts_with(b"\x1F\x8B") {
         return transcode(&head, input);
@@ -32,15 +32,15 @@ pub fn text<'i>(input: impl Read + 'i) -> Result<Input<'i>, Problem> {
 }
 
 /// Returns the first four bytes, and a reader that still starts with them.
-fn peek(mut input: Input<'_>) -> Result<(Vec<u8>, Input<'_>), Problem> {
+fn peek(mut input: Input<'_>) -> Result<(Vec<u8>, Input<'_>), ReadError> {
     let mut head = Vec::new();
-    input.by_ref().take(4).read_to_end(&mut head).map_err(|error| Problem(format!("can't be read: {error}")))?;
+    input.by_ref().take(4).read_to_end(&mut head).map_err(|error| ReadError(format!("can't be read: {error}")))?;
     Ok((head.clone(), Box::new(Cursor::new(head).chain(input))))
 }
 
-fn transcode<'i>(head: &[u8], input: Input<'i>) -> Result<Input<'i>, Problem> {
+fn transcode<'i>(head: &[u8], input: Input<'i>) -> Result<Input<'i>, ReadError> {
     if let Some((_, message)) = UNSUPPORTED_FILES.iter().find(|(magic, _)| head.starts_with(magic)) {
-        return Err(Problem((*message).to_owned()));
+        return Err(ReadError((*message).to_owned()));
     }
     let (decode_unit, has_bom): (fn([u8; 2]) -> u16, _) = match head {
         [0xFF, 0xFE, ..] => (u16::from_le_bytes, true),
@@ -89,7 +89,7 @@ mod tests {
     use super::*;
 
     fn decode_all(bytes: &[u8]) -> String {
-        io::read_to_string(text(bytes).unwrap()).unwrap()
+        io::read_to_string(decode(bytes).unwrap()).unwrap()
     }
 
     #[test]

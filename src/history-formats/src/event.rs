@@ -1,6 +1,6 @@
 //! Interprets raw fields as the event of a single operation, whichever format they came from.
 
-use check::history::{Datum, Event, Function, Kind};
+use check::history::{Datum, Event, EventType, Function};
 
 use crate::fields::Fields;
 use crate::literal::{bare_name, parse_datum};
@@ -35,11 +35,11 @@ pub(crate) fn parse_event(
     }
     let kind = kind.ok_or_else(|| format!("has no `type`: {EXAMPLE_HINT}"))??;
     let function = match function {
-        Err(_) if fields.function.is_none() && kind != Kind::Invoke => {
+        Err(_) if fields.function.is_none() && kind != EventType::Invoke => {
             open_function(&process).ok_or_else(|| format!("has no `f`: {EXAMPLE_HINT}"))?
         }
         // An `info` with an unknown function is a log message, not an operation.
-        Err(_) if kind == Kind::Info => return Ok(None),
+        Err(_) if kind == EventType::Info => return Ok(None),
         function => function?,
     };
     fields.check_spelling()?;
@@ -71,12 +71,12 @@ pub(crate) fn parse_process(form: Option<&[u8]>, has_client_function: bool) -> R
     Err(format!("`process` is {}; expected a whole number or a name", String::from_utf8_lossy(form)))
 }
 
-pub(crate) fn parse_type(word: &[u8]) -> Result<Kind, String> {
+pub(crate) fn parse_type(word: &[u8]) -> Result<EventType, String> {
     Ok(match word {
-        b"invoke" => Kind::Invoke,
-        b"ok" => Kind::Ok,
-        b"fail" => Kind::Fail,
-        b"info" => Kind::Info,
+        b"invoke" => EventType::Invoke,
+        b"ok" => EventType::Ok,
+        b"fail" => EventType::Fail,
+        b"info" => EventType::Info,
         _ if word.iter().any(u8::is_ascii_uppercase) => return parse_type(&word.to_ascii_lowercase()),
         _ => return Err(format!("`type` is {:?}; expected invoke, ok, fail or info", String::from_utf8_lossy(word))),
     })
@@ -130,13 +130,15 @@ fn lists_operations(value: &[u8]) -> bool {
 }
 
 /// Parses the value strictly where the checker needs it. Elsewhere, as with `fail` and `info`, it can be anything.
-fn parse_value(kind: Kind, function: Function, form: &[u8]) -> Result<Datum, String> {
+fn parse_value(kind: EventType, function: Function, form: &[u8]) -> Result<Datum, String> {
     use Function::{Acquire, Append, Cas, Dequeue, Enqueue, Read, Release, Write};
     match (kind, function) {
-        (Kind::Fail | Kind::Info, _) => Ok(Datum::Nil),
-        (Kind::Invoke, Write | Append | Enqueue | Cas) | (Kind::Ok, Read | Dequeue | Cas) => parse_datum(form),
+        (EventType::Fail | EventType::Info, _) => Ok(Datum::Nil),
+        (EventType::Invoke, Write | Append | Enqueue | Cas) | (EventType::Ok, Read | Dequeue | Cas) => {
+            parse_datum(form)
+        }
         // These have no argument, but a list may be a `[key value]` pair.
-        (Kind::Invoke, Read | Dequeue) | (_, Acquire | Release) if !form.ends_with(b"]") => Ok(Datum::Nil),
+        (EventType::Invoke, Read | Dequeue) | (_, Acquire | Release) if !form.ends_with(b"]") => Ok(Datum::Nil),
         _ => Ok(parse_datum(form).unwrap_or(Datum::Nil)),
     }
 }

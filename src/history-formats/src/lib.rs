@@ -18,7 +18,7 @@ mod collector;
 mod encoding;
 mod event;
 mod fields;
-pub mod first;
+pub mod initial;
 mod literal;
 mod log;
 mod pairs;
@@ -32,20 +32,20 @@ mod workload;
 
 use std::fmt;
 
-pub use collector::Recorded;
-pub use encoding::text;
-pub use first::First;
-pub use pairs::Pairs;
-pub use reader::{Reading, read};
+pub use collector::RecordedEvents;
+pub use encoding::decode;
+pub use initial::InitialValue;
+pub use pairs::PairMode;
+pub use reader::{ReadOptions, read};
 
 /// A message that explains why a history can't be read, and how to fix it.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Problem(pub String);
+pub struct ReadError(pub String);
 
-impl fmt::Display for Problem {
+impl fmt::Display for ReadError {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.write_str(&self.0)
     }
 }
 
-impl std::error::Error for Problem {}
+impl std::error::Error for ReadError {}

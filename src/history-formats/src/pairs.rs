@@ -7,20 +7,20 @@
 use std::mem;
 use std::str::FromStr;
 
-use check::history::{Call, Datum, Event, Function, Kind, RecordError, Recorder};
+use check::history::{Call, Datum, Event, EventType, Function, RecordError, Recorder};
 
-use crate::Problem;
+use crate::ReadError;
 
 /// The interpretation of a value `[a b]`, as set by `--pairs`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Pairs {
+pub enum PairMode {
     /// A key and its value.
     Split,
     /// One value.
     Whole,
 }
 
-impl FromStr for Pairs {
+impl FromStr for PairMode {
     type Err = String;
 
     fn from_str(text: &str) -> Result<Self, String> {
@@ -46,19 +46,19 @@ pub(crate) struct PairRecorder {
 }
 
 impl PairRecorder {
-    pub(crate) fn new(mode: Option<Pairs>) -> Self {
+    pub(crate) fn new(mode: Option<PairMode>) -> Self {
         let recorder_unless = |other| (mode != Some(other)).then(Recorder::new);
         Self {
-            whole: recorder_unless(Pairs::Split),
-            split: recorder_unless(Pairs::Whole),
+            whole: recorder_unless(PairMode::Split),
+            split: recorder_unless(PairMode::Whole),
             is_explicit: mode.is_some(),
             writes_only_pairs: None,
         }
     }
 
-    pub(crate) fn record(&mut self, line: u32, event: Event) -> Result<(), Problem> {
-        let to_read_error = |error: RecordError| Problem(error.to_string());
-        if event.kind == Kind::Invoke && is_update(event.function) {
+    pub(crate) fn record(&mut self, line: u32, event: Event) -> Result<(), ReadError> {
+        let to_read_error = |error: RecordError| ReadError(error.to_string());
+        if event.kind == EventType::Invoke && is_update(event.function) {
             let is_pair = match &event.value {
                 Datum::List(pair) if event.function == Function::Cas => matches!(pair[..], [_, Datum::List(_)]),
                 Datum::List(pair) => pair.len() == 2,
@@ -71,9 +71,9 @@ impl PairRecorder {
                 let is_conclusive = is_keyed_read(&event);
                 let Some(split_event) = split_pair(event.clone()) else {
                     self.split = None;
-                    return whole.take(line, event).map_err(to_read_error);
+                    return whole.record(line, event).map_err(to_read_error);
                 };
-                match (whole.take(line, event), split.take(line, split_event)) {
+                match (whole.record(line, event), split.record(line, split_event)) {
                     (Err(error), Err(_)) => return Err(to_read_error(error)),
                     (Ok(()), Err(_)) => self.split = None,
                     (Err(_), Ok(())) => self.whole = None,
@@ -83,13 +83,13 @@ impl PairRecorder {
                 Ok(())
             }
             (None, Some(split)) => match split_pair(event) {
-                Some(split_event) => split.take(line, split_event).map_err(to_read_error),
-                None => Err(Problem(format!(
+                Some(split_event) => split.record(line, split_event).map_err(to_read_error),
+                None => Err(ReadError(format!(
                     "line {line}: the value is not a [key value] pair, unlike the earlier ones; \
                      if those are values of one register, pass `--pairs whole`"
                 ))),
             },
-            (Some(whole), None) => whole.take(line, event).map_err(to_read_error),
+            (Some(whole), None) => whole.record(line, event).map_err(to_read_error),
             (None, None) => unreachable!("at least one interpretation remains"),
         }
     }
@@ -136,7 +136,7 @@ fn split_pair(mut event: Event) -> Option<Event> {
     if event.key != Datum::Nil {
         return None;
     }
-    let is_completion = event.kind != Kind::Invoke;
+    let is_completion = event.kind != EventType::Invoke;
     match &mut event.value {
         Datum::List(pair) => {
             let [key, value] = &mut pair[..] else { return None };
@@ -158,5 +158,5 @@ fn split_pair(mut event: Event) -> Option<Event> {
 /// Whether the event invokes a function without arguments with `[key nil]`, which can only name a key.
 fn is_keyed_read(event: &Event) -> bool {
     let has_nil_value = matches!(&event.value, Datum::List(pair) if pair.len() == 2 && pair[1] == Datum::Nil);
-    event.kind == Kind::Invoke && !is_update(event.function) && has_nil_value
+    event.kind == EventType::Invoke && !is_update(event.function) && has_nil_value
 }

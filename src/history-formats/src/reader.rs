@@ -2,21 +2,21 @@
 
 use std::io::Read;
 
-use crate::Problem;
+use crate::ReadError;
 use crate::buffer::Buffer;
-use crate::collector::{Collector, Recorded};
+use crate::collector::{Collector, RecordedEvents};
 use crate::event::EXAMPLE_HINT;
 use crate::fields::Fields;
 use crate::literal::bare_name;
 use crate::log::{self, LogStyle};
-use crate::pairs::Pairs;
+use crate::pairs::PairMode;
 use crate::scanner::{ScanError, Scanner};
 
 /// The user's choices about how to interpret values.
 #[derive(Clone, Copy, Debug, Default)]
-pub struct Reading {
+pub struct ReadOptions {
     /// `--pairs`. If `None`, the mode is inferred.
-    pub pairs: Option<Pairs>,
+    pub pairs: Option<PairMode>,
     /// `--exact-values`: keeps `12` and `"12"` distinct.
     pub is_exact: bool,
 }
@@ -25,7 +25,7 @@ pub struct Reading {
 ///
 /// # Errors
 /// Fails at the first invalid line, or if the input has no client events.
-pub fn read(input: impl Read, options: Reading) -> Result<Recorded, Problem> {
+pub fn read(input: impl Read, options: ReadOptions) -> Result<RecordedEvents, ReadError> {
     let mut reader = Reader {
         buffer: Buffer::new(input),
         collector: Collector::new(options.pairs, options.is_exact),
@@ -42,7 +42,7 @@ pub fn read(input: impl Read, options: Reading) -> Result<Recorded, Problem> {
     result?;
     if reader.collector.is_empty() {
         // An empty history satisfies every model, so accepting it would hide whatever went wrong.
-        return Err(Problem(match reader.first_non_event {
+        return Err(ReadError(match reader.first_non_event {
             Some((line, names)) => format!(
                 "has no events: the object in line {line} has {names}, but no `process`, `type` or `f`; {EXAMPLE_HINT}"
             ),
@@ -71,7 +71,7 @@ struct Reader<R> {
 
 impl<R: Read> Reader<R> {
     /// Whether the input is a log, which is assumed if it doesn't start like EDN or JSON.
-    fn is_log(&mut self) -> Result<bool, Problem> {
+    fn is_log(&mut self) -> Result<bool, ReadError> {
         loop {
             let mut scanner = self.buffer.scanner();
             let skipped = scanner.skip_whitespace();
@@ -97,7 +97,7 @@ impl<R: Read> Reader<R> {
         }
     }
 
-    fn read_log(&mut self) -> Result<(), Problem> {
+    fn read_log(&mut self) -> Result<(), ReadError> {
         let mut style: Option<LogStyle> = None;
         loop {
             let rest = self.buffer.rest();
@@ -121,14 +121,14 @@ impl<R: Read> Reader<R> {
         }
     }
 
-    fn read_forms(&mut self) -> Result<(), Problem> {
+    fn read_forms(&mut self) -> Result<(), ReadError> {
         loop {
             match self.read_next() {
                 Ok(true) => {}
                 Ok(false) => return Ok(()),
                 Err(Interruption::Incomplete) if self.buffer.is_at_eof => {
                     let line = self.buffer.line;
-                    return Err(Problem(format!(
+                    return Err(ReadError(format!(
                         "line {line}: this entry is cut off: a bracket or a quote is never closed; \
                          complete it, or remove it"
                     )));
@@ -197,7 +197,7 @@ impl<R: Read> Reader<R> {
             None => Ok(false),
             Some(line) => {
                 let message = "the list that begins here is never closed; close it, or remove its bracket";
-                Err(Interruption::Failed(Problem(format!("line {line}: {message}"))))
+                Err(Interruption::Failed(ReadError(format!("line {line}: {message}"))))
             }
         }
     }
@@ -210,7 +210,7 @@ impl<R: Read> Reader<R> {
     }
 
     fn error_here(&self, message: &str) -> Interruption {
-        Interruption::Failed(Problem(format!("line {}: {message}", self.buffer.line)))
+        Interruption::Failed(ReadError(format!("line {}: {message}", self.buffer.line)))
     }
 }
 
@@ -234,5 +234,5 @@ fn find_event_list(mut scanner: Scanner<'_>) -> Result<Option<usize>, ScanError>
 enum Interruption {
     /// The buffer needs more input.
     Incomplete,
-    Failed(Problem),
+    Failed(ReadError),
 }

@@ -1,89 +1,91 @@
 //! Formats the report on a history of single operations, as text or as JSON.
 
 use crate::words::count_with_noun;
-use check::history::{Answer, Call, Cause, Diagnosis, End, History, Level, Op, Report, Verdict, Witness, diagnose};
+use check::history::{
+    Call, Cause, Completion, Diagnosis, History, Level, Op, Report, Response, Verdict, Witness, diagnose,
+};
 use serde::Serialize;
 
 /// The maximum number of a counterexample's operations that are listed.
 const LISTED_MAX: usize = 12;
 
-pub fn words(file_name: &str, history: &History, report: &Report) -> String {
-    let mut lines = vec![format!("{file_name}: {}, checked as {}.", size(history), report.kind)];
+pub fn render_text(file_name: &str, history: &History, report: &Report) -> String {
+    let mut lines = vec![format!("{file_name}: {}, checked as {}.", describe_size(history), report.model)];
     for (level, verdict) in &report.verdicts {
-        lines.push(sentence(*level, verdict));
+        lines.push(describe_verdict(*level, verdict));
         let Verdict::Fails(witness) = verdict else { continue };
         let diagnosis = diagnose_level(history, report, *level, witness);
-        let selection = listing(history, witness, &diagnosis);
-        if !diagnosis.told.is_empty() {
-            lines.push(diagnosis.told);
+        let selection = select_listed_ops(history, witness, &diagnosis);
+        if !diagnosis.explanation.is_empty() {
+            lines.push(diagnosis.explanation);
         }
-        if selection.unknown > 0 {
-            let omitted = count_with_noun(selection.unknown, "operation", "operations");
+        if selection.omitted_pending_count > 0 {
+            let omitted = count_with_noun(selection.omitted_pending_count, "operation", "operations");
             lines.push(format!("  not shown: {omitted} of unknown outcome, which can't explain it"));
         }
-        if selection.before > 0 {
-            let omitted = count_with_noun(selection.before, "earlier operation", "earlier operations");
+        if selection.omitted_earlier_count > 0 {
+            let omitted = count_with_noun(selection.omitted_earlier_count, "earlier operation", "earlier operations");
             lines.push(format!("  not shown: {omitted}"));
         }
         for index in selection.shown {
             let op = &history.ops()[index as usize];
-            lines.push(format!("  line {:>6}  {}", op.line, deed(history, op)));
+            lines.push(format!("  line {:>6}  {}", op.line, describe_op_with_process(history, op)));
         }
     }
     if report.verdicts.len() > 1 {
-        lines.push(strongest(report));
+        lines.push(describe_strongest(report));
     }
     lines.join("\n") + "\n"
 }
 
 /// Only violations of linearizability have a diagnosis.
 fn diagnose_level(history: &History, report: &Report, level: Level, witness: &Witness) -> Diagnosis {
-    if level == Level::Linearizable { diagnose(history, report.kind, witness) } else { Diagnosis::default() }
+    if level == Level::Linearizable { diagnose(history, report.model, witness) } else { Diagnosis::default() }
 }
 
 /// The operations that a report lists for one violation.
-pub struct Listing {
+pub struct ListedOps {
     /// Indices into the history, from the counterexample and the diagnosis.
     pub shown: Vec<u32>,
-    pub unknown: usize,
+    pub omitted_pending_count: usize,
     /// Omitted operations that precede those shown.
-    pub before: usize,
+    pub omitted_earlier_count: usize,
 }
 
 /// Shortens a long counterexample by omitting its pending operations, and then its oldest ones.
-pub fn listing(history: &History, witness: &Witness, diagnosis: &Diagnosis) -> Listing {
-    let mut shown = witness.core.clone();
+pub fn select_listed_ops(history: &History, witness: &Witness, diagnosis: &Diagnosis) -> ListedOps {
+    let mut shown = witness.counterexample.clone();
     if shown.len() > LISTED_MAX {
-        shown.retain(|&op| history.ops()[op as usize].answer().is_some());
+        shown.retain(|&op| history.ops()[op as usize].response().is_some());
     }
-    let pending_count = witness.core.len() - shown.len();
+    let pending_count = witness.counterexample.len() - shown.len();
     let earlier_count = shown.len().saturating_sub(LISTED_MAX);
     shown.drain(..earlier_count);
     shown.extend(&diagnosis.ops);
     shown.sort_unstable();
     shown.dedup();
-    Listing { shown, unknown: pending_count, before: earlier_count }
+    ListedOps { shown, omitted_pending_count: pending_count, omitted_earlier_count: earlier_count }
 }
 
 /// For example, `3 operations by 2 processes on 1 key`.
-pub fn size(history: &History) -> String {
+pub fn describe_size(history: &History) -> String {
     format!(
         "{} by {} on {}",
         count_with_noun(history.ops().len(), "operation", "operations"),
         count_with_noun(history.processes().len(), "process", "processes"),
-        count_with_noun(history.keys() as usize, "key", "keys"),
+        count_with_noun(history.key_count() as usize, "key", "keys"),
     )
 }
 
-pub fn sentence(level: Level, verdict: &Verdict) -> String {
-    let phrase = level.phrase();
+pub fn describe_verdict(level: Level, verdict: &Verdict) -> String {
+    let phrase = level.adjective();
     match verdict {
         Verdict::Holds => format!("It is {phrase}."),
         Verdict::Fails(witness) => format!("It is not {phrase}: {}", witness.sentence),
         Verdict::Unknown(limit) => {
             format!("Whether it is {phrase} is unknown: the search reached {limit}. Raise that limit.")
         }
-        Verdict::NotJudged { line } => {
+        Verdict::Unsupported { line } => {
             format!(
                 "Whether it is {phrase} was not checked: that check supports only reads and writes, \
                  and line {line} is neither."
@@ -93,8 +95,8 @@ pub fn sentence(level: Level, verdict: &Verdict) -> String {
 }
 
 /// Names the strongest models that the history satisfies.
-pub fn strongest(report: &Report) -> String {
-    let names: Vec<&str> = report.strongest().into_iter().map(Level::phrase).collect();
+pub fn describe_strongest(report: &Report) -> String {
+    let names: Vec<&str> = report.strongest().into_iter().map(Level::adjective).collect();
     if names.is_empty() {
         "It is not known to satisfy any of these models.".to_owned()
     } else {
@@ -103,18 +105,18 @@ pub fn strongest(report: &Report) -> String {
 }
 
 /// For example, `C2 read 3`.
-pub fn deed(history: &History, op: &Op) -> String {
-    format!("{} {}", history.processes()[op.process as usize], asked(history, op))
+pub fn describe_op_with_process(history: &History, op: &Op) -> String {
+    format!("{} {}", history.processes()[op.process as usize], describe_op(history, op))
 }
 
 /// For example, `read 3` or `write 4, failed`.
-pub fn asked(history: &History, op: &Op) -> String {
+pub fn describe_op(history: &History, op: &Op) -> String {
     let value = |value| history.value(value).to_string();
-    let call = match (op.call, op.answer()) {
-        (Call::Read, Some(Answer::Found(found))) => format!("read {}", value(found)),
+    let call = match (op.call, op.response()) {
+        (Call::Read, Some(Response::Found(found))) => format!("read {}", value(found)),
         (Call::Read, _) => "read".to_owned(),
         (Call::Write(written), _) => format!("write {}", value(written)),
-        (Call::Cas { from, to }, Some(Answer::Swapped(false))) => {
+        (Call::Cas { from, to }, Some(Response::Swapped(false))) => {
             format!("cas {} → {}, refused", value(from), value(to))
         }
         (Call::Cas { from, to }, _) => format!("cas {} → {}", value(from), value(to)),
@@ -122,13 +124,13 @@ pub fn asked(history: &History, op: &Op) -> String {
         (Call::Acquire, _) => "acquire".to_owned(),
         (Call::Release, _) => "release".to_owned(),
         (Call::Enqueue(enqueued), _) => format!("enqueue {}", value(enqueued)),
-        (Call::Dequeue, Some(Answer::Found(dequeued))) => format!("dequeue {}", value(dequeued)),
+        (Call::Dequeue, Some(Response::Found(dequeued))) => format!("dequeue {}", value(dequeued)),
         (Call::Dequeue, _) => "dequeue".to_owned(),
     };
-    match op.end {
-        End::Ok(_) => call,
-        End::Failed => format!("{call}, failed"),
-        End::Unknown => format!("{call}, unknown"),
+    match op.completion {
+        Completion::Ok(_) => call,
+        Completion::Failed => format!("{call}, failed"),
+        Completion::Unknown => format!("{call}, unknown"),
     }
 }
 
@@ -181,16 +183,16 @@ struct JsonOperation {
 
 /// # Errors
 /// Fails if serialization does.
-pub fn json(history: &History, report: &Report, notes: &[String]) -> Result<String, serde_json::Error> {
+pub fn render_json(history: &History, report: &Report, notes: &[String]) -> Result<String, serde_json::Error> {
     let to_json_verdict = |(level, verdict): &(Level, Verdict)| JsonVerdict {
-        consistency: level.word(),
+        consistency: level.name(),
         verdict: match verdict {
             Verdict::Holds => "holds",
             Verdict::Fails(_) => "fails",
             Verdict::Unknown(_) => "unknown",
-            Verdict::NotJudged { .. } => "not judged",
+            Verdict::Unsupported { .. } => "not judged",
         },
-        sentence: sentence(*level, verdict),
+        sentence: describe_verdict(*level, verdict),
         witness: match verdict {
             Verdict::Fails(witness) => {
                 Some(to_json_witness(history, witness, diagnose_level(history, report, *level, witness)))
@@ -199,11 +201,11 @@ pub fn json(history: &History, report: &Report, notes: &[String]) -> Result<Stri
         },
     };
     serde_json::to_string_pretty(&JsonReport {
-        model: report.kind.word(),
+        model: report.model.name(),
         operations: history.ops().len(),
         processes: history.processes().len(),
-        keys: history.keys(),
-        strongest: report.strongest().into_iter().map(Level::word).collect(),
+        keys: history.key_count(),
+        strongest: report.strongest().into_iter().map(Level::name).collect(),
         verdicts: report.verdicts.iter().map(to_json_verdict).collect(),
         notes,
     })
@@ -214,15 +216,15 @@ fn to_json_witness(history: &History, witness: &Witness, diagnosis: Diagnosis) -
     let to_json_operation = |&index: &u32| JsonOperation {
         line: op(index).line,
         process: history.processes()[op(index).process as usize].clone(),
-        description: asked(history, op(index)),
+        description: describe_op(history, op(index)),
     };
     JsonWitness {
         key: witness.key.map(|key| history.key(key).to_string()),
-        window: witness.core.iter().map(to_json_operation).collect(),
+        window: witness.counterexample.iter().map(to_json_operation).collect(),
         longest: witness.longest_prefix.iter().map(|&index| op(index).line).collect(),
         stuck: witness.stuck.map(|index| op(index).line),
         cause: diagnosis.cause.map(Cause::name),
-        possible: diagnosis.possible.iter().map(ToString::to_string).collect(),
-        advice: diagnosis.told,
+        possible: diagnosis.possible_values.iter().map(ToString::to_string).collect(),
+        advice: diagnosis.explanation,
     }
 }

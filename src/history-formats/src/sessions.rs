@@ -6,7 +6,7 @@
 use std::borrow::Cow;
 use std::collections::BTreeMap;
 
-use check::history::{Event, Function, Kind};
+use check::history::{Event, EventType, Function};
 
 /// The current session of each client that has had an `info` completion, by its name in the file.
 #[derive(Debug, Default)]
@@ -35,11 +35,11 @@ impl Sessions {
             return;
         }
         match (event.kind, self.0.get_mut(&event.process)) {
-            (Kind::Info, Some(session)) => session.has_pending_op = true,
-            (Kind::Info, None) => {
+            (EventType::Info, Some(session)) => session.has_pending_op = true,
+            (EventType::Info, None) => {
                 self.0.insert(event.process.clone(), Session { number: 1, has_pending_op: true });
             }
-            (Kind::Invoke, Some(session)) if session.has_pending_op => {
+            (EventType::Invoke, Some(session)) if session.has_pending_op => {
                 *session = Session { number: session.number.saturating_add(1), has_pending_op: false };
             }
             _ => {}

@@ -10,13 +10,13 @@ pub enum FileReport {
     Reading { bytes: usize },
     /// The history is parsed and the checker has started. `size` is as in [`CheckedHistory::size`].
     #[serde(rename = "judging")]
-    Judging { size: String },
+    Checking { size: String },
     /// The verdict on the strongest level. The weaker levels are still being checked.
     #[serde(rename = "partly")]
-    Partly(Box<Judged>),
+    PartlyChecked(Box<CheckedHistory>),
     /// The verdicts on all levels.
     #[serde(rename = "judged")]
-    Judged(Box<Judged>),
+    Checked(Box<CheckedHistory>),
     /// A scenario, as a run code. If the playground saved the file, `places` holds the positions on its map.
     Scenario { code: String, places: String },
     /// The file has errors. The messages are the same as on the command line.
@@ -29,15 +29,15 @@ pub enum FileReport {
 
 /// Everything that the page shows about a history.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Judged {
+pub struct CheckedHistory {
     #[serde(rename = "transactions")]
-    pub transactions: bool,
-    /// For example, `412 operations of 5 processes on 1 key`.
+    pub is_transactional: bool,
+    /// For example, `412 operations by 5 processes on 1 key`.
     pub size: String,
     /// The data model that the history was checked against, such as `register`.
     pub model: String,
     /// Strongest first.
-    pub levels: Vec<Level>,
+    pub levels: Vec<LevelVerdict>,
     /// A sentence that explains the violation of the strongest level; empty if there is none.
     pub why: String,
     /// The likely cause of the violation; may be empty.
@@ -49,20 +49,20 @@ pub struct Judged {
     pub bars: Vec<Bar>,
     /// The size of the *core*: the operations that can't be ordered. A large core is only partly included in `bars`.
     #[serde(rename = "core")]
-    pub core: usize,
+    pub core_size: usize,
     /// Empty unless the history is transactional.
     pub anomalies: Vec<Anomaly>,
     /// The core as a history exercise, if it is simple enough for one.
     #[serde(rename = "board")]
-    pub board: Option<Board>,
+    pub exercise: Option<EncodedExercise>,
 }
 
 /// The verdict on one consistency or isolation level.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Level {
+pub struct LevelVerdict {
     /// The level's name on the command line.
     #[serde(rename = "word")]
-    pub word: String,
+    pub name: String,
     pub verdict: Verdict,
     /// The reason for the verdict; empty if the level holds.
     pub why: String,
@@ -76,7 +76,7 @@ pub enum Verdict {
     Fails,
     Unknown,
     #[serde(rename = "not judged")]
-    NotJudged,
+    NotChecked,
 }
 
 /// An overview of the entire history, in which neighbouring operations merge.
@@ -84,7 +84,7 @@ pub enum Verdict {
 pub struct Strip {
     /// The position at the right edge, in the unit of [`Bar::from`].
     #[serde(rename = "places")]
-    pub places: u32,
+    pub last_position: u32,
     /// Each lane's `[reads, writes]`, as intervals in thousandths of the strip's width.
     pub lanes: Vec<[Vec<(u32, u32)>; 2]>,
 }
@@ -93,9 +93,9 @@ pub struct Strip {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Bar {
     #[serde(rename = "who")]
-    pub who: String,
+    pub process: String,
     #[serde(rename = "what")]
-    pub what: String,
+    pub label: String,
     /// The label without its verb, for a plain read or write.
     pub operand: Option<String>,
     /// `None` unless the history has several keys.
@@ -107,9 +107,9 @@ pub struct Bar {
     pub to: u32,
     /// Whether the outcome is unknown, so that the operation may take effect at any later time.
     #[serde(rename = "open")]
-    pub open: bool,
+    pub is_open: bool,
     #[serde(rename = "writes")]
-    pub writes: bool,
+    pub is_write: bool,
     pub role: Role,
 }
 
@@ -135,7 +135,7 @@ pub struct Anomaly {
 
 /// The input for the page's history editor.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Board {
+pub struct EncodedExercise {
     /// The result of [`crate::history_exercise::encode`].
     pub code: String,
     /// Each process's name in the editor, and its name in the file.

@@ -6,17 +6,19 @@ use core::str::FromStr;
 
 use base64::Engine as _;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
-use check::history::{Datum, Event, Function, History, Kind, Level, Limits, Options, Recorder, Report, Verdict, judge};
+use check::history::{
+    Datum, Event, EventType, Function, History, Level, Limits, Options, Recorder, Report, Verdict, check_history,
+};
 use serde::{Deserialize, Serialize};
 
 pub const PROCESSES_MAX: usize = 6;
-pub const ACTS_MAX: usize = 20;
+pub const OPERATIONS_MAX: usize = 20;
 /// The limit on [`HistoryExercise::until`].
 pub const UNTIL_MAX: u32 = 1_000;
-pub const WORD_MAX: usize = 8;
+pub const KEY_VALUE_CHARS_MAX: usize = 8;
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Board {
+pub struct HistoryExercise {
     /// Lowercase words joined by hyphens. Links and saved progress depend on it, so it must stay stable.
     pub id: String,
     pub title: String,
@@ -27,19 +29,19 @@ pub struct Board {
     /// The processes' names, from top to bottom.
     pub processes: Vec<String>,
     /// The initial operations, in the order in which the author wrote them.
-    pub acts: Vec<Act>,
+    pub operations: Vec<Operation>,
     /// The end of the time axis, which starts at 0 and has no unit.
     pub until: u32,
     /// The consistency levels to check, strongest first.
-    pub ask: Vec<Level>,
-    pub aim: Option<Aim>,
+    pub levels: Vec<Level>,
+    pub challenge: Option<HistoryChallenge>,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Act {
+pub struct Operation {
     /// An index into [`HistoryExercise::processes`].
-    pub by: u8,
-    pub does: Does,
+    pub process: u8,
+    pub access: Access,
     /// The time of the request.
     pub from: u32,
     /// The time of the response; `None` if there never is one.
@@ -48,8 +50,8 @@ pub struct Act {
 
 /// A read or a write of one key.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Does {
-    pub writes: bool,
+pub struct Access {
+    pub is_write: bool,
     pub key: String,
     /// The value written or read; empty for a read that found nothing.
     pub value: String,
@@ -57,43 +59,43 @@ pub struct Does {
 
 /// A task for the reader: edit the history so that it satisfies some levels and violates others.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Aim {
+pub struct HistoryChallenge {
     /// The task in one sentence.
     pub goal: String,
-    pub holds: Vec<Level>,
-    pub fails: Vec<Level>,
-    pub operations: u8,
+    pub must_hold: Vec<Level>,
+    pub must_fail: Vec<Level>,
+    pub operations_max: u8,
     /// Revealed one at a time, in this order.
     pub hints: Vec<String>,
-    pub solution: Vec<Act>,
+    pub solution: Vec<Operation>,
 }
 
 /// An item in a challenge's checklist.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Reached {
+pub struct GoalStatus {
     pub text: String,
-    pub holds: bool,
+    pub is_reached: bool,
 }
 
 /// Converts operations to the checker's format. At equal times invocations come first, so intervals that touch overlap.
-pub fn history(processes: &[String], operations: &[Act]) -> History {
-    let mut events: Vec<(u32, Kind, usize)> = Vec::new();
+pub fn to_history(processes: &[String], operations: &[Operation]) -> History {
+    let mut events: Vec<(u32, EventType, usize)> = Vec::new();
     for (index, operation) in operations.iter().enumerate() {
-        events.push((operation.from, Kind::Invoke, index));
+        events.push((operation.from, EventType::Invoke, index));
         if let Some(to) = operation.to {
-            events.push((to, Kind::Ok, index));
+            events.push((to, EventType::Ok, index));
         }
     }
-    events.sort_by_key(|&(time, kind, index)| (time, kind == Kind::Ok, index));
+    events.sort_by_key(|&(time, kind, index)| (time, kind == EventType::Ok, index));
 
     let mut recorder = Recorder::new();
     for (time, kind, index) in events {
-        let Act { by: process, does: access, .. } = &operations[index];
-        let has_value = access.writes || kind == Kind::Ok;
+        let Operation { process, access, .. } = &operations[index];
+        let has_value = access.is_write || kind == EventType::Ok;
         let event = Event {
             process: processes.get(usize::from(*process)).cloned().unwrap_or_default(),
             kind,
-            function: if access.writes { Function::Write } else { Function::Read },
+            function: if access.is_write { Function::Write } else { Function::Read },
             key: Datum::Text(access.key.clone()),
             value: if has_value { to_datum(&access.value) } else { Datum::Nil },
             time: Some(u64::from(time)),
@@ -101,7 +103,7 @@ pub fn history(processes: &[String], operations: &[Act]) -> History {
         // `operation_index` recovers the index from this line number.
         let line = u32::try_from(index + 1).unwrap_or(u32::MAX);
         // Impossible events, such as a second request from a process that is still waiting, are left out.
-        let _ = recorder.take(line, event);
+        let _ = recorder.record(line, event);
     }
     recorder.finish()
 }
@@ -115,40 +117,40 @@ fn to_datum(value: &str) -> Datum {
 }
 
 /// Runs the checker with small limits, because the page calls it after every edit.
-pub fn report(history: &History, levels: &[Level]) -> Option<Report> {
+pub fn check_levels(history: &History, levels: &[Level]) -> Option<Report> {
     let limits = Limits { steps: 100_000, bytes: 16 << 20 };
-    judge(history, levels, Options { limits, ..Options::default() }).ok()
+    check_history(history, levels, Options { limits, ..Options::default() }).ok()
 }
 
 /// Maps an operation in the result of [`to_history`] back to its index in the exercise.
-pub fn place_of(history: &History, history_index: u32) -> Option<usize> {
+pub fn operation_index(history: &History, history_index: u32) -> Option<usize> {
     let line = history.ops().get(history_index as usize)?.line;
     Some(line as usize - 1)
 }
 
-impl Aim {
-    pub fn reached(&self, processes: &[String], operations: &[Act]) -> Vec<Reached> {
-        let mut levels = self.holds.clone();
-        levels.extend(&self.fails);
-        let report = report(&history(processes, operations), &levels);
+impl HistoryChallenge {
+    pub fn goal_statuses(&self, processes: &[String], operations: &[Operation]) -> Vec<GoalStatus> {
+        let mut levels = self.must_hold.clone();
+        levels.extend(&self.must_fail);
+        let report = check_levels(&to_history(processes, operations), &levels);
         let verdict = |level: Level| report.as_ref().and_then(|report| report.verdict(level));
-        let required = self.holds.iter().map(|&level| Reached {
-            text: capitalize(level.phrase()),
-            holds: matches!(verdict(level), Some(Verdict::Holds)),
+        let required = self.must_hold.iter().map(|&level| GoalStatus {
+            text: capitalize(level.adjective()),
+            is_reached: matches!(verdict(level), Some(Verdict::Holds)),
         });
-        let forbidden = self.fails.iter().map(|&level| Reached {
-            text: format!("Not {}", level.phrase()),
-            holds: matches!(verdict(level), Some(Verdict::Fails(_))),
+        let forbidden = self.must_fail.iter().map(|&level| GoalStatus {
+            text: format!("Not {}", level.adjective()),
+            is_reached: matches!(verdict(level), Some(Verdict::Fails(_))),
         });
-        let size_limit = Reached {
-            text: format!("{} operations, no more", self.operations),
-            holds: operations.len() <= usize::from(self.operations),
+        let size_limit = GoalStatus {
+            text: format!("{} operations, no more", self.operations_max),
+            is_reached: operations.len() <= usize::from(self.operations_max),
         };
         required.chain(forbidden).chain([size_limit]).collect()
     }
 
-    pub fn is_met(&self, processes: &[String], operations: &[Act]) -> bool {
-        self.reached(processes, operations).iter().all(|goal| goal.holds)
+    pub fn is_solved_by(&self, processes: &[String], operations: &[Operation]) -> bool {
+        self.goal_statuses(processes, operations).iter().all(|goal| goal.is_reached)
     }
 }
 
@@ -158,7 +160,7 @@ fn capitalize(text: &str) -> String {
 }
 
 /// Parses the syntax of a lesson's `history` block: `write x 1`, `read x nothing`.
-impl FromStr for Does {
+impl FromStr for Access {
     type Err = String;
 
     fn from_str(text: &str) -> Result<Self, String> {
@@ -172,19 +174,19 @@ impl FromStr for Does {
             }
         };
         for word in [key, value] {
-            if word.chars().count() > WORD_MAX {
-                return Err(format!("`{word}` is too long: {WORD_MAX} characters at most"));
+            if word.chars().count() > KEY_VALUE_CHARS_MAX {
+                return Err(format!("`{word}` is too long: {KEY_VALUE_CHARS_MAX} characters at most"));
             }
         }
-        Ok(Self { writes: is_write, key: key.to_owned(), value: value.to_owned() })
+        Ok(Self { is_write, key: key.to_owned(), value: value.to_owned() })
     }
 }
 
 /// Formats the label in the picture: `x = 1`, `read x: 1`.
-impl fmt::Display for Does {
+impl fmt::Display for Access {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let key = &self.key;
-        match (self.writes, self.value.as_str()) {
+        match (self.is_write, self.value.as_str()) {
             (true, value) => write!(f, "{key} = {value}"),
             (false, "") => write!(f, "read {key}: –"),
             (false, value) => write!(f, "read {key}: {value}"),
@@ -193,13 +195,13 @@ impl fmt::Display for Does {
 }
 
 /// Encodes an exercise for an HTML attribute, as postcard in base64url.
-pub fn encode(exercise: &Board) -> String {
+pub fn encode(exercise: &HistoryExercise) -> String {
     let bytes = postcard::to_allocvec(exercise).expect("plain data always serializes");
     URL_SAFE_NO_PAD.encode(bytes)
 }
 
 /// Reverses [`encode`], once the caller has decoded the base64.
-pub fn decode(bytes: &[u8]) -> Option<Board> {
+pub fn decode(bytes: &[u8]) -> Option<HistoryExercise> {
     match postcard::take_from_bytes(bytes) {
         Ok((exercise, [])) => Some(exercise),
         _ => None,
@@ -210,16 +212,16 @@ pub fn decode(bytes: &[u8]) -> Option<Board> {
 mod tests {
     use super::*;
 
-    fn operation(process: u8, access: &str, from: u32, to: u32) -> Act {
-        Act { by: process, does: access.parse().unwrap(), from, to: Some(to) }
+    fn operation(process: u8, access: &str, from: u32, to: u32) -> Operation {
+        Operation { process, access: access.parse().unwrap(), from, to: Some(to) }
     }
 
     fn names() -> Vec<String> {
         ["A", "B"].map(String::from).to_vec()
     }
 
-    fn strongest_levels(operations: &[Act]) -> Vec<Level> {
-        report(&history(&names(), operations), &Level::ALL).unwrap().strongest()
+    fn strongest_levels(operations: &[Operation]) -> Vec<Level> {
+        check_levels(&to_history(&names(), operations), &Level::ALL).unwrap().strongest()
     }
 
     #[test]
@@ -232,7 +234,7 @@ mod tests {
             "touching intervals overlap"
         );
         assert_eq!(
-            strongest_levels(&[Act { to: None, ..write }, operation(1, "read x nothing", 20, 30)]),
+            strongest_levels(&[Operation { to: None, ..write }, operation(1, "read x nothing", 20, 30)]),
             [Level::Linearizable]
         );
     }
@@ -250,35 +252,35 @@ mod tests {
 
     #[test]
     fn a_challenge_checks_the_levels_and_the_operation_count() {
-        let challenge = Aim {
+        let challenge = HistoryChallenge {
             goal: String::new(),
-            holds: vec![Level::Sequential],
-            fails: vec![Level::Linearizable],
-            operations: 2,
+            must_hold: vec![Level::Sequential],
+            must_fail: vec![Level::Linearizable],
+            operations_max: 2,
             hints: Vec::new(),
             solution: Vec::new(),
         };
         let stale = vec![operation(0, "write x 1", 0, 10), operation(1, "read x nothing", 20, 30)];
-        assert!(challenge.is_met(&names(), &stale));
-        let goals: Vec<String> = challenge.reached(&names(), &[]).into_iter().map(|goal| goal.text).collect();
+        assert!(challenge.is_solved_by(&names(), &stale));
+        let goals: Vec<String> = challenge.goal_statuses(&names(), &[]).into_iter().map(|goal| goal.text).collect();
         assert_eq!(goals, ["Sequentially consistent", "Not linearizable", "2 operations, no more"]);
-        assert!(!challenge.is_met(&names(), &[]), "an empty history is linearizable");
+        assert!(!challenge.is_solved_by(&names(), &[]), "an empty history is linearizable");
         let too_many = [stale, vec![operation(0, "read x 1", 40, 50)]].concat();
-        assert!(!challenge.is_met(&names(), &too_many), "one too many");
+        assert!(!challenge.is_solved_by(&names(), &too_many), "one too many");
     }
 
     #[test]
     fn an_exercise_round_trips() {
-        let exercise = Board {
+        let exercise = HistoryExercise {
             id: "a".into(),
             title: "T".into(),
             number: "11-1".into(),
             caption: "C".into(),
             processes: names(),
-            acts: vec![operation(0, "write x 1", 0, 10)],
+            operations: vec![operation(0, "write x 1", 0, 10)],
             until: 100,
-            ask: vec![Level::Linearizable],
-            aim: None,
+            levels: vec![Level::Linearizable],
+            challenge: None,
         };
         let bytes = URL_SAFE_NO_PAD.decode(encode(&exercise)).unwrap();
         assert_eq!(decode(&bytes), Some(exercise));
@@ -288,10 +290,10 @@ mod tests {
     #[test]
     fn an_access_is_parsed_and_displayed() {
         for (text, label) in [("write x 1", "x = 1"), ("read y 2", "read y: 2"), ("read x nothing", "read x: –")] {
-            assert_eq!(text.parse::<Does>().unwrap().to_string(), label);
+            assert_eq!(text.parse::<Access>().unwrap().to_string(), label);
         }
         for invalid in ["write x", "write x nothing", "cas x 1 2", "", "read x 123456789"] {
-            assert!(invalid.parse::<Does>().is_err(), "{invalid}");
+            assert!(invalid.parse::<Access>().is_err(), "{invalid}");
         }
     }
 }

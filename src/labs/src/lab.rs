@@ -29,7 +29,7 @@ pub struct Lab {
     /// The controls besides those for playback, which are always shown.
     pub controls: Vec<Control>,
     /// The initial playback speed: 1, 5, 20 or 100 times slower than real time. 0 means five times faster.
-    pub slowed: u32,
+    pub slowdown: u32,
     pub challenge: Option<Challenge>,
 }
 
@@ -40,13 +40,13 @@ impl Lab {
     }
 
     /// Returns the scenario with the challenge's solution applied, if there is a challenge.
-    pub fn solved(&self) -> Option<Scenario> {
-        self.challenge.as_ref().map(|challenge| challenge.solved(&self.scenario))
+    pub fn solved_scenario(&self) -> Option<Scenario> {
+        self.challenge.as_ref().map(|challenge| challenge.apply_solution(&self.scenario))
     }
 }
 
 /// Returns the largest [`Lab::slowdown`] at which `span` plays within twenty seconds.
-pub fn pace(span: Span) -> u32 {
+pub fn slowdown_to_fit(span: Span) -> u32 {
     const PLAYBACK_US_MAX: u64 = 20_000_000;
     [100, 20, 5, 1].into_iter().find(|slowdown| span.0 * u64::from(*slowdown) <= PLAYBACK_US_MAX).unwrap_or(0)
 }
@@ -145,8 +145,8 @@ impl Challenge {
     }
 
     /// Returns a copy of `scenario` with the solution's settings and actions.
-    pub fn solved(&self, scenario: &Scenario) -> Scenario {
-        let mut solved = self.with_settings(scenario);
+    pub fn apply_solution(&self, scenario: &Scenario) -> Scenario {
+        let mut solved = self.apply_settings(scenario);
         for step in &self.solution {
             let index = solved.script.partition_point(|other| other.at <= step.at);
             solved.script.insert(index, step.clone());
@@ -155,7 +155,7 @@ impl Challenge {
     }
 
     /// Returns a copy of `scenario` with the solution's settings, but not its actions.
-    pub fn with_settings(&self, scenario: &Scenario) -> Scenario {
+    pub fn apply_settings(&self, scenario: &Scenario) -> Scenario {
         let mut changed = scenario.clone();
         for (key, value) in &self.settings {
             // This can't fail: the settings were validated when the lesson was read.
@@ -177,7 +177,7 @@ pub struct NamedGoal {
 pub struct Claim {
     /// The time at which the predicate is checked. For a predicate over a time window, this is the window's end.
     pub at: Time,
-    pub that: Predicate,
+    pub predicate: Predicate,
     /// Whether the author declares that the claim depends on the lab's seed.
     pub by_luck: bool,
     /// The 1-based line in the lesson's file.
@@ -187,6 +187,6 @@ pub struct Claim {
 /// For example: `at 4000 ms: 2 leaders at this moment`.
 impl fmt::Display for Claim {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "at {}: {}", self.at, self.that)
+        write!(f, "at {}: {}", self.at, self.predicate)
     }
 }

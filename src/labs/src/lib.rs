@@ -15,17 +15,12 @@ pub mod share_link;
 pub mod toml_writer;
 
 pub use encoding::{
-    BadCode, Sealed, decode, decode_act, decode_lesson_text, decode_own, decode_run, encode, encode_act,
-    encode_lesson_text, encode_run,
+    DecodeError, EncodedChallenge, decode_action, decode_lab, decode_lesson_text, decode_run, decode_trusted_lab,
+    encode_action, encode_lab, encode_lesson_text, encode_run,
 };
-pub use history_exercise::Board;
-pub use lab::{Challenge, Claim, Control, Lab, NamedGoal, Panel, Size, pace};
+pub use history_exercise::HistoryExercise;
+pub use lab::{Challenge, Claim, Control, Lab, NamedGoal, Panel, Size, slowdown_to_fit};
 pub use lesson_text::{
-    Attack, Drawing, Holdings, Ledger, LessonText, People, SAID_MAX, Said, Shelf, Stake, Tally, Thing,
+    AttackMode, Drawing, Holdings, Inventory, ItemIcon, Ledger, LessonSentence, LessonText, People, SENTENCE_CHARS_MAX,
+    Stake, Tally,
 };
-
-// Aliases for the modules above.
-pub use {file_reader_report as file_report, history_exercise as board, share_link as link, toml_writer as write};
-pub mod code {
-    pub use crate::encoding::{decode_act, encode_act};
-}

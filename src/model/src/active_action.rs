@@ -1,7 +1,7 @@
 //! Switches: sets of actions in a lesson's text, of which one matches the run's current state. The page shows that one
 //! as pressed, whether the lesson or the reader performed it.
 
-use sim::{Action, Change, ProcessId, Span, Target};
+use sim::{Action, LinkOverride, ProcessId, Span, Target};
 
 use crate::chunks::AnyConfig;
 use crate::op::{Op, Outcome};
@@ -90,7 +90,7 @@ fn is_in_effect(view: &View, action: &Action<Op>) -> Option<bool> {
         Action::Restart(who) => status(view, who)?.is_some_and(Status::is_up_or_paused),
         Action::Pause(who) => status(view, who)? == Some(Status::Paused),
         Action::Resume(who) => status(view, who)? == Some(Status::Up),
-        Action::Slow { who, times } => {
+        Action::Slow { target: who, ms_per_input: times } => {
             let who = id(who)?;
             view.nodes.iter().any(|node| node.id == who && node.machine.slowdown_factor == *times)
         }
@@ -106,10 +106,14 @@ fn is_in_effect(view: &View, action: &Action<Op>) -> Option<bool> {
             let groups = ids(groups)?;
             all(view, |from, to| group_order(&groups, from, to) == Some(true), |direction| direction.cut)
         }
-        Action::Cut { from, to, both } => all(view, between(id(from)?, id(to)?, *both), |direction| direction.cut),
-        Action::Heal { from, to, both } => !any(view, between(id(from)?, id(to)?, *both), |direction| direction.cut),
+        Action::Cut { from, to, both_ways: both } => {
+            all(view, between(id(from)?, id(to)?, *both), |direction| direction.cut)
+        }
+        Action::Heal { from, to, both_ways: both } => {
+            !any(view, between(id(from)?, id(to)?, *both), |direction| direction.cut)
+        }
         Action::HealAll => !any(view, |_, _| true, |direction| direction.cut),
-        Action::Shape { from, to, both, change } => {
+        Action::Shape { from, to, both_ways: both, change } => {
             let (from, to) = (any_id(from.as_ref())?, any_id(to.as_ref())?);
             let fits = |a, b| from.is_none_or(|id| id == a) && to.is_none_or(|id| id == b);
             let shaped = |a, b| fits(a, b) || *both && fits(b, a);
@@ -130,7 +134,7 @@ struct Direction<'v> {
     from: ProcessId,
     to: ProcessId,
     cut: bool,
-    shape: Option<&'v Change>,
+    shape: Option<&'v LinkOverride>,
 }
 
 fn directions(view: &View) -> impl Iterator<Item = Direction<'_>> {

@@ -5,7 +5,7 @@
 
 use core::hash::Hasher as _;
 
-use sim::{Action, By, Chance, Digest, ProcessId, Purpose, Time};
+use sim::{Action, Digest, DrawPurpose, Initiator, KeyedRng, ProcessId, Time};
 
 use crate::distributions::sample_exponential;
 use crate::scenario::Scheduled;
@@ -24,10 +24,11 @@ impl FailurePattern {
     pub fn fail_and_recover_times(self, seed: u64, name: &str) -> impl Iterator<Item = u64> + use<> {
         let mut identity = Digest::default();
         identity.write(name.as_bytes());
-        let (chance, identity) = (Chance::new(seed), identity.finish());
+        let (chance, identity) = (KeyedRng::new(seed), identity.finish());
         (0..).scan(0, move |now, nth| {
-            let runs =
-                || sample_exponential(chance.bits(Purpose::Fault, identity, Time(nth), 0), self.mean_uptime, 1).max(1);
+            let runs = || {
+                sample_exponential(chance.bits(DrawPurpose::Fault, identity, Time(nth), 0), self.mean_uptime, 1).max(1)
+            };
             *now += if nth % 2 == 0 { runs() } else { self.outage_duration };
             Some(*now)
         })
@@ -37,11 +38,11 @@ impl FailurePattern {
 /// Returns a scheduled crash if `fails`, or else a restart.
 pub fn crash_or_restart(at: Time, who: ProcessId, fails: bool) -> Scheduled {
     let action = if fails { Action::Crash(who.into()) } else { Action::Restart(who.into()) };
-    Scheduled { at, by: By::Lesson, action }
+    Scheduled { at, by: Initiator::Lesson, action }
 }
 
 /// Removes the background faults from a script, keeping the reader's actions and the lesson's `written` ones.
 pub(crate) fn without(script: &[Scheduled], written: &[Scheduled]) -> Vec<Scheduled> {
-    let mut lessons = written.iter().filter(|step| step.by == By::Lesson).peekable();
-    script.iter().filter(|step| step.by == By::Reader || lessons.next_if_eq(step).is_some()).cloned().collect()
+    let mut lessons = written.iter().filter(|step| step.by == Initiator::Lesson).peekable();
+    script.iter().filter(|step| step.by == Initiator::Reader || lessons.next_if_eq(step).is_some()).cloned().collect()
 }

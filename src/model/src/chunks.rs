@@ -119,7 +119,7 @@ impl QueryChunk {
             settings: |config| config.downcast_mut::<P::Config>().expect(OWN_CONFIG),
             links: |config, scenario| {
                 let cluster = cluster::<P>(config, scenario);
-                Box::new(move |a, b| cluster.linked(a, b))
+                Box::new(move |a, b| cluster.are_linked(a, b))
             },
             queries: |run| Some(run.downcast_ref::<Simulation<P>>()?),
             screen: |config, scenario, query| {

@@ -326,7 +326,7 @@ impl Client {
             id,
             op,
             started_at: ctx.clock(),
-            wall_clock_start_us: ctx.wall(),
+            wall_clock_start_us: ctx.wall_clock_us(),
             redirects: 0,
             attempts: 0,
         });

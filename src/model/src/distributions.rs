@@ -53,12 +53,12 @@ pub fn sample_exponential(bits: u64, mean: u64, per: u64) -> u64 {
 
 #[cfg(test)]
 mod tests {
-    use sim::{Chance, Purpose, Time};
+    use sim::{DrawPurpose, KeyedRng, Time};
 
     use super::*;
 
     fn draws(count: u64) -> impl Iterator<Item = u64> {
-        (0..count).map(|n| sample_exponential(Chance::new(3).bits(Purpose::Process, 0, Time(n), 0), 10_000, 1))
+        (0..count).map(|n| sample_exponential(KeyedRng::new(3).bits(DrawPurpose::Process, 0, Time(n), 0), 10_000, 1))
     }
 
     #[test]

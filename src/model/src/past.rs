@@ -88,7 +88,7 @@ impl<'a, P: Protocol> PastEvents<'a, P> {
     /// Returns the slowdown of a process that is in effect at an event.
     pub fn active_slowdown(&self, who: ProcessId, before: EventId) -> Option<&'a Event<P>> {
         let latest = self.actions_on(who, before).find(|action| matches!(action.kind, Kind::Slowed { .. }))?;
-        matches!(latest.kind, Kind::Slowed { times: 1.., .. }).then_some(latest)
+        matches!(latest.kind, Kind::Slowed { ms_per_input: 1.., .. }).then_some(latest)
     }
 
     /// Returns a process's clock drift at an event, in parts per million, and the action that set it. `None` if it is
@@ -134,7 +134,7 @@ impl<'a, P: Protocol> PastEvents<'a, P> {
     /// Returns the latest event that delayed a message, created it as a duplicate, or queued it at its receiver.
     pub fn delay_or_duplication(&self, id: MsgId, sent: EventId, arrived: EventId) -> Option<&'a Event<P>> {
         self.events_between(arrived, sent).find(|event| match event.kind {
-            Kind::Delayed { id: other, .. } | Kind::Waits { id: other, .. } => other == id,
+            Kind::Delayed { id: other, .. } | Kind::Queued { id: other, .. } => other == id,
             Kind::Duplicated { copy, .. } => copy == id,
             _ => false,
         })

@@ -1,23 +1,23 @@
 //! Random values for generating scenarios.
 
-use sim::{Chance, Change, Latency, ProcessId, Purpose, Share, Span, Time};
+use sim::{DrawPurpose, KeyedRng, Latency, LinkOverride, ProcessId, Share, Span, Time};
 
 /// A random number generator that gives the same sequence for the same seed on every platform.
 pub struct SeededRng {
-    chance: Chance,
+    chance: KeyedRng,
     draws: u32,
 }
 
 impl SeededRng {
     /// Creates a generator with this seed.
     pub fn new(number: u64) -> Self {
-        Self { chance: Chance::new(number), draws: 0 }
+        Self { chance: KeyedRng::new(number), draws: 0 }
     }
 
     /// Returns a number in this inclusive range.
     pub fn in_range(&mut self, low: u64, high: u64) -> u64 {
         self.draws += 1;
-        self.chance.span(Purpose::Fault, 0, Time::ZERO, self.draws, Span(low), Span(high)).0
+        self.chance.span(DrawPurpose::Fault, 0, Time::ZERO, self.draws, Span(low), Span(high)).0
     }
 
     /// Returns a number in this inclusive range, as a narrower type.
@@ -82,8 +82,8 @@ impl SeededRng {
     }
 
     /// Returns a change in link quality, which always sets the loss.
-    pub fn random_link_change(&mut self) -> Change {
-        Change {
+    pub fn random_link_change(&mut self) -> LinkOverride {
+        LinkOverride {
             latency: self.maybe(Self::random_latency),
             loss: Some(self.random_share()),
             duplication: self.maybe(Self::random_share),

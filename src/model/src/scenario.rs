@@ -117,8 +117,8 @@ pub const LINK_OVERRIDES_MAX: usize = 1_000;
 /// The most operation kinds in a client's rotation.
 pub const CLIENT_OP_KINDS_MAX: usize = 16;
 /// The most that a clock may drift, and that a lease may allow for, in parts per million.
-pub const CLOCK_DRIFT_PPM_MAX: u32 = sim::world::DRIFT_MAX.unsigned_abs();
-/// The slowest that a process can be made, in units of [`sim::world::WORK`].
+pub const CLOCK_DRIFT_PPM_MAX: u32 = sim::world::CLOCK_DRIFT_MAX_PPM.unsigned_abs();
+/// The slowest that a process can be made, in units of [`sim::world::SLOWDOWN_UNIT`].
 pub const SLOWDOWN_MAX: u16 = 1_000;
 /// The most writes that a torn crash may keep.
 pub const TORN_WRITES_MAX: u32 = 1_000;

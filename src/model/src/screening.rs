@@ -50,16 +50,16 @@ pub(crate) fn screen<P: Narrate>(scenario: Scenario, protocol: P, query: Screeni
         run.run_to(reached);
         let found = first_violation(run.protocol(), &run.outcomes()[seen..], query.invariant, &names);
         seen = run.outcomes().len();
-        if found.is_some() || reached == until || run.world().halted().is_some() {
+        if found.is_some() || reached == until || run.world().halted_by().is_some() {
             break found;
         }
     };
     let world = run.world();
     Screening {
         violation,
-        halted_by: world.halted(),
+        halted_by: world.halted_by(),
         simulated: world.now(),
-        events: world.events(),
+        events: world.event_count(),
         history: if query.wants_history { history(run.outcomes()) } else { Vec::new() },
         unanswered: P::describe_unanswered(&names, world),
     }

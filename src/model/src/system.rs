@@ -56,9 +56,9 @@ pub trait System: Protocol<Process: Process<Op = Op, Outcome = Outcome>> + 'stat
 pub struct Descriptor {
     /// The value of `protocol` in a lab file.
     pub keyword: &'static str,
-    /// The roles that an action can target, as [`sim::Protocol::find`] takes them.
+    /// The roles that an action can target, as [`sim::Protocol::find_by_role`] takes them.
     pub roles: &'static [&'static str],
-    /// The kinds of messages, as [`sim::Protocol::kind`] returns them.
+    /// The kinds of messages, as [`sim::Protocol::message_kind`] returns them.
     pub message_kinds: &'static [&'static str],
     /// Returns whether any of its messages is drawn in this shape, so that the legend has to explain it.
     pub draws_messages_as: fn(&MessageShape) -> bool,

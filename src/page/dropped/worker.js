@@ -3,7 +3,7 @@
 
 /* global importScripts, history_reader, scenario_reader */
 
-/** @param {{ is: 'failed' | 'too-long', why: string }} report As `labs::file_report` reads it. */
+/** @param {{ is: 'failed' | 'too-long', why: string }} report As `labs::file_reader_report` reads it. */
 const post = report => postMessage(JSON.stringify(report));
 Object.assign(self, { tell: (/** @type {string} */ json) => postMessage(json) });
 

@@ -3,7 +3,7 @@
 use serde::{Deserialize, Serialize};
 
 use crate::id::{MsgId, ProcessId};
-use crate::network::Change;
+use crate::network::LinkOverride;
 use crate::time::{Span, Time};
 
 /// An intervention in a run. `Op` is the protocol's type of request.
@@ -16,9 +16,9 @@ pub enum Action<Op> {
     /// Cuts all links of a process.
     Isolate(Target),
     /// Cuts one link. Messages in flight on it are dropped.
-    Cut { from: Target, to: Target, both: bool },
+    Cut { from: Target, to: Target, both_ways: bool },
     /// Restores one cut link.
-    Heal { from: Target, to: Target, both: bool },
+    Heal { from: Target, to: Target, both_ways: bool },
     /// Restores every cut link.
     HealAll,
     /// Stops a process. It loses its memory, its timers and any writes that it hasn't fsynced.
@@ -35,22 +35,22 @@ pub enum Action<Op> {
         from: Option<Target>,
         /// `None` matches every receiver.
         to: Option<Target>,
-        both: bool,
+        both_ways: bool,
         /// `None` restores the scenario's settings.
-        change: Option<Change>,
+        change: Option<LinkOverride>,
     },
     /// Drops one message in flight.
-    DropMessage(Pick),
+    DropMessage(MessageSelector),
     /// Postpones the arrival of one message in flight.
-    DelayMessage { pick: Pick, by: Span },
+    DelayMessage { selector: MessageSelector, delay: Span },
     /// Sends a copy of one message in flight, with a newly drawn latency.
-    DuplicateMessage(Pick),
+    DuplicateMessage(MessageSelector),
     /// Crashes a process mid-write, so that the oldest `kept_writes` of its unsynced writes reach the disk.
-    CrashTorn { who: Target, kept: u32 },
+    CrashTorn { target: Target, kept_writes: u32 },
     /// Erases the disk of a crashed process.
     Wipe(Target),
     /// Makes fsync report success without persisting anything, or makes it work again. The setting survives restarts.
-    SetFsync { who: Target, lies: bool },
+    SetFsync { target: Target, is_lying: bool },
     /// Suspends a process, like a long garbage collection. Messages, requests and expired timers wait in its inbox. A
     /// crash ends the pause and drops the inbox.
     Pause(Target),
@@ -58,16 +58,16 @@ pub enum Action<Op> {
     Resume(Target),
     /// Makes a process take time for each input; 0 restores full speed. An input in progress starts over at the new
     /// speed. The setting survives restarts.
-    Slow { who: Target, times: u16 },
+    Slow { target: Target, ms_per_input: u16 },
     /// Makes a process's clock jump or drift.
-    SetClock { who: Target, change: ClockChange },
+    SetClock { target: Target, change: ClockChange },
     /// Fires a pending timer now. `timer` is its name in [`crate::Protocol::TIMERS`].
-    Expire { who: Target, timer: String },
+    Expire { target: Target, timer: String },
 }
 
 impl<Op> Action<Op> {
     /// Whether this injects a fault, as opposed to healing one or making a request.
-    pub fn does_harm(&self) -> bool {
+    pub fn is_fault(&self) -> bool {
         match self {
             Self::Partition { .. }
             | Self::PartitionOneWay { .. }
@@ -82,8 +82,8 @@ impl<Op> Action<Op> {
             | Self::Pause(_)
             | Self::Expire { .. } => true,
             Self::Shape { change, .. } => change.is_some(),
-            Self::SetFsync { lies: is_lying, .. } => *is_lying,
-            Self::Slow { times: ms_per_input, .. } => *ms_per_input > 0,
+            Self::SetFsync { is_lying, .. } => *is_lying,
+            Self::Slow { ms_per_input, .. } => *ms_per_input > 0,
             Self::SetClock { change, .. } => *change != ClockChange::Drift(0),
             Self::Heal { .. } | Self::HealAll | Self::Restart(_) | Self::Resume(_) | Self::Request { .. } => false,
         }
@@ -92,7 +92,7 @@ impl<Op> Action<Op> {
     /// Whether no lasting fault remains from this action after the `later` ones.
     ///
     /// A fault that targets a role must be healed on every server, because any of them may have had that role.
-    pub fn is_repaired_by(&self, later: &[Scheduled<Op>], server_count: u8) -> bool
+    pub fn is_healed_by(&self, later: &[Scheduled<Op>], server_count: u8) -> bool
     where
         Op: PartialEq,
     {
@@ -103,26 +103,26 @@ impl<Op> Action<Op> {
         };
         match self {
             Self::Partition { .. } | Self::PartitionOneWay { .. } | Self::Isolate(_) => occurs(Self::HealAll),
-            Self::Cut { from, to, both: both_ways } => {
-                let is_healed = |both_ways| occurs(Self::Heal { from: from.clone(), to: to.clone(), both: both_ways });
+            Self::Cut { from, to, both_ways } => {
+                let is_healed = |both_ways| occurs(Self::Heal { from: from.clone(), to: to.clone(), both_ways });
                 occurs(Self::HealAll) || is_healed(*both_ways) || is_healed(true)
             }
-            Self::Crash(target) | Self::CrashTorn { who: target, .. } | Self::Wipe(target) => {
+            Self::Crash(target) | Self::CrashTorn { target, .. } | Self::Wipe(target) => {
                 is_undone_on(target, Self::Restart)
             }
-            Self::SetFsync { who: target, lies: is_lying } => {
-                !is_lying || is_undone_on(target, |target| Self::SetFsync { who: target, lies: false })
+            Self::SetFsync { target, is_lying } => {
+                !is_lying || is_undone_on(target, |target| Self::SetFsync { target, is_lying: false })
             }
             Self::Pause(target) => is_undone_on(target, Self::Resume),
-            Self::Slow { who: target, times: ms_per_input } => {
-                *ms_per_input == 0 || is_undone_on(target, |target| Self::Slow { who: target, times: 0 })
+            Self::Slow { target, ms_per_input } => {
+                *ms_per_input == 0 || is_undone_on(target, |target| Self::Slow { target, ms_per_input: 0 })
             }
             Self::SetClock { change: ClockChange::Drift(0) | ClockChange::Step(_), .. } => true,
-            Self::SetClock { who: target, .. } => {
-                is_undone_on(target, |target| Self::SetClock { who: target, change: ClockChange::Drift(0) })
+            Self::SetClock { target, .. } => {
+                is_undone_on(target, |target| Self::SetClock { target, change: ClockChange::Drift(0) })
             }
-            Self::Shape { from, to, both: both_ways, change: Some(_) } => {
-                let is_reset = |from, to, both_ways| occurs(Self::Shape { from, to, both: both_ways, change: None });
+            Self::Shape { from, to, both_ways, change: Some(_) } => {
+                let is_reset = |from, to, both_ways| occurs(Self::Shape { from, to, both_ways, change: None });
                 is_reset(None, None, false)
                     || is_reset(None, None, true)
                     || is_reset(from.clone(), to.clone(), *both_ways)
@@ -140,20 +140,20 @@ impl<Op> Action<Op> {
             Self::Cut { from, to, .. } | Self::Heal { from, to, .. } => Targets::Links(Some(from), Some(to)),
             Self::Shape { from, to, .. } => Targets::Links(from.as_ref(), to.as_ref()),
             Self::HealAll => Targets::Links(None, None),
-            Self::DropMessage(selector)
-            | Self::DelayMessage { pick: selector, .. }
-            | Self::DuplicateMessage(selector) => Targets::Message(selector),
+            Self::DropMessage(selector) | Self::DelayMessage { selector, .. } | Self::DuplicateMessage(selector) => {
+                Targets::Message(selector)
+            }
             Self::Isolate(target)
             | Self::Crash(target)
             | Self::Restart(target)
-            | Self::CrashTorn { who: target, .. }
+            | Self::CrashTorn { target, .. }
             | Self::Wipe(target)
-            | Self::SetFsync { who: target, .. }
+            | Self::SetFsync { target, .. }
             | Self::Pause(target)
             | Self::Resume(target)
-            | Self::Slow { who: target, .. }
-            | Self::SetClock { who: target, .. }
-            | Self::Expire { who: target, .. }
+            | Self::Slow { target, .. }
+            | Self::SetClock { target, .. }
+            | Self::Expire { target, .. }
             | Self::Request { to: target, .. } => Targets::Process(target),
         }
     }
@@ -173,9 +173,9 @@ impl<Op> Action<Op> {
             }
             Self::Cut { from, to, .. } | Self::Heal { from, to, .. } => (*from, *to) = (map(from)?, map(to)?),
             Self::Shape { from, to, .. }
-            | Self::DropMessage(Pick::Fitting { from, to, .. })
-            | Self::DelayMessage { pick: Pick::Fitting { from, to, .. }, .. }
-            | Self::DuplicateMessage(Pick::Fitting { from, to, .. }) => {
+            | Self::DropMessage(MessageSelector::Matching { from, to, .. })
+            | Self::DelayMessage { selector: MessageSelector::Matching { from, to, .. }, .. }
+            | Self::DuplicateMessage(MessageSelector::Matching { from, to, .. }) => {
                 for end in from.iter_mut().chain(to) {
                     *end = map(end)?;
                 }
@@ -185,14 +185,14 @@ impl<Op> Action<Op> {
             Self::Isolate(target)
             | Self::Crash(target)
             | Self::Restart(target)
-            | Self::CrashTorn { who: target, .. }
+            | Self::CrashTorn { target, .. }
             | Self::Wipe(target)
-            | Self::SetFsync { who: target, .. }
+            | Self::SetFsync { target, .. }
             | Self::Pause(target)
             | Self::Resume(target)
-            | Self::Slow { who: target, .. }
-            | Self::SetClock { who: target, .. }
-            | Self::Expire { who: target, .. } => *target = map(target)?,
+            | Self::Slow { target, .. }
+            | Self::SetClock { target, .. }
+            | Self::Expire { target, .. } => *target = map(target)?,
         }
         Some(self)
     }
@@ -207,7 +207,7 @@ pub enum Target {
         /// A role that the protocol defines, such as `leader`.
         role: String,
         /// The position among the processes with that role, from 0 in id order.
-        nth: u8,
+        index: u8,
     },
 }
 
@@ -225,21 +225,21 @@ pub enum Targets<'a> {
     Links(Option<&'a Target>, Option<&'a Target>),
     /// The sides of a partition.
     Sides(&'a [Vec<Target>]),
-    Message(&'a Pick),
+    Message(&'a MessageSelector),
 }
 
 /// Selects one message in flight.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
-pub enum Pick {
+pub enum MessageSelector {
     Id(MsgId),
     /// Selects by attributes, where `None` matches anything.
-    Fitting {
+    Matching {
         /// A name returned by [`crate::Protocol::message_kind`].
         kind: Option<String>,
         from: Option<Target>,
         to: Option<Target>,
         /// The position among the matches, from 0 in sending order.
-        nth: u8,
+        index: u8,
     },
 }
 
@@ -259,13 +259,13 @@ pub enum ClockChange {
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
 pub struct Scheduled<Op> {
     pub at: Time,
-    pub by: By,
+    pub by: Initiator,
     pub action: Action<Op>,
 }
 
 /// The source of an action.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
-pub enum By {
+pub enum Initiator {
     /// The scenario's script.
     Lesson,
     /// The person using the lab.

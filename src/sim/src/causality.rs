@@ -47,7 +47,7 @@ impl EventSet {
 
 impl<P: Protocol> Trace<P> {
     /// Returns all events that happen before `id`, in one backward scan of the trace.
-    pub fn past(&self, id: EventId) -> EventSet {
+    pub fn causal_past(&self, id: EventId) -> EventSet {
         let mut past = EventSet::default();
         let Some(last) = self.get(id) else { return past };
         let mut reached = Reached::default();
@@ -62,7 +62,7 @@ impl<P: Protocol> Trace<P> {
     }
 
     /// Returns all events that `id` happens before, in one forward scan of the trace.
-    pub fn future(&self, id: EventId) -> EventSet {
+    pub fn causal_future(&self, id: EventId) -> EventSet {
         let mut future = EventSet::default();
         let Some(first) = self.get(id) else { return future };
         let mut reached = Reached::default();
@@ -110,7 +110,7 @@ impl Reached {
 fn observing_process<P: Protocol>(event: &Event<P>) -> Option<u32> {
     let is_unobservable = matches!(
         event.kind,
-        EventKind::Dropped { .. } | EventKind::Duplicated { .. } | EventKind::Waits { .. } | EventKind::Violated(_)
+        EventKind::Dropped { .. } | EventKind::Duplicated { .. } | EventKind::Queued { .. } | EventKind::Violated(_)
     );
     event.process.filter(|_| !is_unobservable).map(|process| u32::from(process.0))
 }
@@ -120,7 +120,7 @@ fn message_id<P: Protocol>(event: &Event<P>) -> Option<MsgId> {
         EventKind::Sent { id, .. }
         | EventKind::Duplicated { copy: id, .. }
         | EventKind::Delayed { id, .. }
-        | EventKind::Waits { id, .. }
+        | EventKind::Queued { id, .. }
         | EventKind::Delivered { id, .. }
         | EventKind::Dropped { id, .. } => Some(id),
         _ => None,
@@ -132,7 +132,7 @@ fn predecessors<P: Protocol>(event: &Event<P>) -> [Option<EventId>; 2] {
     let sent = match event.kind {
         EventKind::Duplicated { sent, .. }
         | EventKind::Delayed { sent, .. }
-        | EventKind::Waits { sent, .. }
+        | EventKind::Queued { sent, .. }
         | EventKind::Delivered { sent, .. }
         | EventKind::Dropped { sent, .. } => Some(sent),
         _ => None,

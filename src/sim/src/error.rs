@@ -9,17 +9,17 @@ use crate::limits::Limit;
 ///
 /// Refused actions are part of the trace and its hash, so a new variant goes last.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub enum Refused {
+pub enum ActionError {
     NoSuchProcess(ProcessId),
     /// Fewer than `index + 1` processes currently have this role.
-    NobodyPlays {
+    NoProcessWithRole {
         role: String,
-        nth: u8,
+        index: u8,
     },
     /// The action needs a running process.
-    Down(ProcessId),
+    ProcessDown(ProcessId),
     /// The action needs a crashed process.
-    Up(ProcessId),
+    ProcessRunning(ProcessId),
     NoLink(ProcessId, ProcessId),
     /// The selected links don't exist or are already cut.
     NothingToCut,
@@ -28,85 +28,87 @@ pub enum Refused {
     /// A partition needs at least two non-empty groups.
     TooFewSides,
     /// The process is in more than one group of a partition.
-    OnTwoSides(ProcessId),
-    Paused(ProcessId),
+    OverlappingSides(ProcessId),
+    AlreadyPaused(ProcessId),
     NotPaused(ProcessId),
     /// The process already has the requested speed, fsync behaviour or clock setting.
-    AsItIs(ProcessId),
+    NoChange(ProcessId),
     /// The drift exceeds [`crate::world::CLOCK_DRIFT_MAX_PPM`].
-    TooMuchDrift(i32),
+    ClockDriftTooLarge(i32),
     /// The jump exceeds [`crate::world::CLOCK_STEP_MAX_US`].
-    TooFarAStep(i64),
+    ClockStepTooLarge(i64),
     /// The message isn't in flight.
     NoSuchMessage(MsgId),
     /// Fewer than `index + 1` messages in flight match the selector.
-    NoMessageFits {
-        nth: u8,
+    NoMatchingMessage {
+        index: u8,
     },
     /// The protocol has no timer of this name.
     NoSuchTimer(String),
     TimerNotSet {
-        who: ProcessId,
+        process: ProcessId,
         timer: String,
     },
     /// No link connects the selected processes.
     NothingToShape,
     /// The latency range is empty, or a probability exceeds 100%.
-    ImpossibleQuality,
+    InvalidLinkQuality,
     /// The cursor is at the end of the run.
-    Ended,
+    RunEnded,
     /// The run has hit a limit.
     Halted(Limit),
     /// There are [`crate::timeline::BRANCHES_MAX`] branches already.
     TooManyBranches,
     NoSuchBranch,
     /// The original run can't be deleted.
-    OriginalBranch,
+    CannotDeleteOriginalBranch,
     /// The current branch can't be deleted.
-    BranchInView,
+    CannotDeleteCurrentBranch,
     /// The branch name exceeds [`crate::timeline::BRANCH_NAME_MAX`].
-    NameTooLong,
+    BranchNameTooLong,
 }
 
 /// Refers to processes by id. The messages that readers see use names, and are built in the `model` crate.
-impl fmt::Display for Refused {
+impl fmt::Display for ActionError {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             Self::NoSuchProcess(id) => write!(f, "there is no process {}", id.0),
-            Self::NobodyPlays { role, nth: 0 } => write!(f, "there is no {role} at the moment"),
-            Self::NobodyPlays { role, nth: index } => write!(f, "there is no {role}:{index} at the moment"),
-            Self::Down(id) => write!(f, "process {} is down", id.0),
-            Self::Up(id) => write!(f, "process {} is running", id.0),
+            Self::NoProcessWithRole { role, index: 0 } => write!(f, "there is no {role} at the moment"),
+            Self::NoProcessWithRole { role, index } => write!(f, "there is no {role}:{index} at the moment"),
+            Self::ProcessDown(id) => write!(f, "process {} is down", id.0),
+            Self::ProcessRunning(id) => write!(f, "process {} is running", id.0),
             Self::NoLink(a, b) => write!(f, "there is no link between processes {} and {}", a.0, b.0),
             Self::NothingToCut => f.write_str("there is nothing left to cut there"),
             Self::NothingToHeal => f.write_str("nothing is cut there"),
             Self::TooFewSides => f.write_str("a partition needs two non-empty sides"),
-            Self::OnTwoSides(id) => write!(f, "process {} is on two sides", id.0),
-            Self::Paused(id) => write!(f, "process {} is already paused", id.0),
+            Self::OverlappingSides(id) => write!(f, "process {} is on two sides", id.0),
+            Self::AlreadyPaused(id) => write!(f, "process {} is already paused", id.0),
             Self::NotPaused(id) => write!(f, "process {} is not paused", id.0),
-            Self::AsItIs(id) => write!(f, "that would change nothing at process {}", id.0),
-            Self::TooMuchDrift(ppm) => write!(f, "a clock can't drift by {ppm} ppm: at most 500000 either way"),
-            Self::TooFarAStep(us) => write!(f, "a clock can't jump by {us} us at once: at most an hour either way"),
+            Self::NoChange(id) => write!(f, "that would change nothing at process {}", id.0),
+            Self::ClockDriftTooLarge(ppm) => write!(f, "a clock can't drift by {ppm} ppm: at most 500000 either way"),
+            Self::ClockStepTooLarge(us) => {
+                write!(f, "a clock can't jump by {us} us at once: at most an hour either way")
+            }
             Self::NoSuchMessage(id) => write!(f, "message {} is not in flight", id.0),
-            Self::NoMessageFits { nth: 0 } => f.write_str("no such message is in flight"),
-            Self::NoMessageFits { nth: index } => write!(f, "no more than {index} such messages are in flight"),
+            Self::NoMatchingMessage { index: 0 } => f.write_str("no such message is in flight"),
+            Self::NoMatchingMessage { index } => write!(f, "no more than {index} such messages are in flight"),
             Self::NoSuchTimer(name) => write!(f, "there is no timer called {name}"),
-            Self::TimerNotSet { who: process, timer } => {
+            Self::TimerNotSet { process, timer } => {
                 write!(f, "process {} has not set its {timer} timer", process.0)
             }
             Self::NothingToShape => f.write_str("there is no link between them"),
-            Self::ImpossibleQuality => {
+            Self::InvalidLinkQuality => {
                 f.write_str("a latency range must not be empty, and a rate must not exceed 100%")
             }
-            Self::Ended => f.write_str("the run is over"),
+            Self::RunEnded => f.write_str("the run is over"),
             Self::Halted(limit) => write!(f, "the run halted because {limit}"),
             Self::TooManyBranches => f.write_str("there are too many branches"),
             Self::NoSuchBranch => f.write_str("there is no such branch"),
-            Self::OriginalBranch => f.write_str("the original run can't be deleted"),
-            Self::BranchInView => f.write_str("the current branch can't be deleted"),
-            Self::NameTooLong => f.write_str("the name is too long"),
+            Self::CannotDeleteOriginalBranch => f.write_str("the original run can't be deleted"),
+            Self::CannotDeleteCurrentBranch => f.write_str("the current branch can't be deleted"),
+            Self::BranchNameTooLong => f.write_str("the name is too long"),
         }
     }
 }
 
-impl std::error::Error for Refused {}
+impl std::error::Error for ActionError {}

@@ -2,11 +2,11 @@
 
 use core::fmt;
 
-use crate::action::{Action, By, ClockChange};
-use crate::error::Refused;
+use crate::action::{Action, ClockChange, Initiator};
+use crate::error::ActionError;
 use crate::id::{EventId, MsgId, OpId, ProcessId};
 use crate::limits::Limit;
-use crate::network::Change;
+use crate::network::LinkOverride;
 use crate::process::{MsgOf, NoteOf, OpOf, OutcomeOf, Protocol, TimerOf, ViolationOf};
 use crate::time::Time;
 
@@ -32,30 +32,30 @@ pub enum EventKind<Msg, Timer, Note, Op, Outcome, Violation> {
     /// A process booted at the start of the run.
     Started,
     /// A process lost its memory, its timers, and all but the oldest `kept_writes` of its unsynced writes.
-    Crashed { by: By, kept: u32 },
+    Crashed { by: Initiator, kept_writes: u32 },
     /// A crashed process booted from its disk.
-    Restarted { by: By },
+    Restarted { by: Initiator },
     /// An action cut one or more links.
     Cut {
-        by: By,
+        by: Initiator,
         /// The groups that the action separated.
         sides: Vec<Vec<ProcessId>>,
         /// The links that weren't cut already, as (sender, receiver).
         links: Vec<(ProcessId, ProcessId)>,
     },
     /// These links, as (sender, receiver), were cut and now work again.
-    Healed { by: By, links: Vec<(ProcessId, ProcessId)> },
+    Healed { by: Initiator, links: Vec<(ProcessId, ProcessId)> },
     /// An action submitted an operation to a process.
-    Requested { by: By, op: Op },
+    Requested { by: Initiator, op: Op },
     /// A scripted action couldn't be applied.
-    Refused { by: By, action: Box<Action<Op>>, why: Refused },
+    Refused { by: Initiator, action: Box<Action<Op>>, error: ActionError },
     /// A process sent a message, which arrives at `due` unless a fault intervenes. Only this event holds the payload;
     /// the message's other events point here with their `sent` field.
     Sent { id: MsgId, to: ProcessId, due: Time, message: Msg },
     /// A process handled a message. Caused by its `Sent`.
     Delivered { id: MsgId, from: ProcessId, sent: EventId },
     /// A message was lost. [`DropReason`] lists the cause in each case.
-    Dropped { id: MsgId, from: ProcessId, to: ProcessId, sent: EventId, loss: Loss },
+    Dropped { id: MsgId, from: ProcessId, to: ProcessId, sent: EventId, reason: DropReason },
     /// A process handled a timer. Caused by the root of the step that set it, or by `Expired`.
     TimerFired { timer: Timer, set_at: Time },
     /// A process recorded a decision with [`Context::note`](crate::Context::note).
@@ -65,28 +65,28 @@ pub enum EventKind<Msg, Timer, Note, Op, Outcome, Violation> {
     /// A client's operation ended.
     Completed { id: OpId, outcome: Outcome },
     /// The disk of a crashed process was erased.
-    Wiped { by: By },
+    Wiped { by: Initiator },
     /// A process's fsync started or stopped lying.
-    FsyncSet { by: By, lies: bool },
+    FsyncSet { by: Initiator, is_lying: bool },
     /// A process was suspended.
-    Paused { by: By },
+    Paused { by: Initiator },
     /// A process's pause ended.
-    Resumed { by: By },
+    Resumed { by: Initiator },
     /// A process was slowed down or, with 0, restored to full speed.
-    Slowed { by: By, times: u16 },
+    Slowed { by: Initiator, ms_per_input: u16 },
     /// A process's clock jumped or changed its rate.
-    ClockSet { by: By, change: ClockChange },
+    ClockSet { by: Initiator, change: ClockChange },
     /// An action made a timer fire early.
-    Expired { by: By, timer: Timer },
+    Expired { by: Initiator, timer: Timer },
     /// The quality of these links, as (sender, receiver), changed. `None` restored the scenario's settings.
-    Shaped { by: By, links: Vec<(ProcessId, ProcessId)>, change: Option<Change> },
+    Shaped { by: Initiator, links: Vec<(ProcessId, ProcessId)>, change: Option<LinkOverride> },
     /// An action postponed a message's arrival until `due`.
-    Delayed { by: By, id: MsgId, sent: EventId, due: Time },
+    Delayed { by: Initiator, id: MsgId, sent: EventId, due: Time },
     /// Message `id` was duplicated, and the copy arrives at `due`. If the network did that at random, `by` is `None`
     /// and the cause is `sent`.
-    Duplicated { by: Option<By>, id: MsgId, copy: MsgId, sent: EventId, due: Time },
+    Duplicated { by: Option<Initiator>, id: MsgId, copy: MsgId, sent: EventId, due: Time },
     /// A message reached a paused or slow process, and waits in its inbox. Caused by its `Sent`.
-    Waits { id: MsgId, from: ProcessId, sent: EventId },
+    Queued { id: MsgId, from: ProcessId, sent: EventId },
     /// The monitor found an invariant violation. Caused by the root of the preceding step.
     Violated(Violation),
     /// The run hit a limit. This is its last event.
@@ -95,7 +95,7 @@ pub enum EventKind<Msg, Timer, Note, Op, Outcome, Violation> {
 
 impl<Msg, Timer, Note, Op, Outcome, Violation> EventKind<Msg, Timer, Note, Op, Outcome, Violation> {
     /// Returns the initiator if this event records an action.
-    pub fn author(&self) -> Option<By> {
+    pub fn initiator(&self) -> Option<Initiator> {
         match *self {
             Self::Crashed { by, .. }
             | Self::Restarted { by }
@@ -112,9 +112,9 @@ impl<Msg, Timer, Note, Op, Outcome, Violation> EventKind<Msg, Timer, Note, Op, O
             | Self::Expired { by, .. }
             | Self::Shaped { by, .. }
             | Self::Delayed { by, .. }
-            | Self::Dropped { loss: Loss::Picked(by), .. } => Some(by),
+            | Self::Dropped { reason: DropReason::Injected(by), .. } => Some(by),
             Self::Duplicated { by, .. } => by,
-            Self::Sent { .. } | Self::Delivered { .. } | Self::Dropped { .. } | Self::Waits { .. } => None,
+            Self::Sent { .. } | Self::Delivered { .. } | Self::Dropped { .. } | Self::Queued { .. } => None,
             Self::TimerFired { .. } | Self::Noted(_) | Self::Invoked { .. } | Self::Completed { .. } => None,
             Self::Started | Self::Violated(_) | Self::Halted(_) => None,
         }
@@ -123,7 +123,7 @@ impl<Msg, Timer, Note, Op, Outcome, Violation> EventKind<Msg, Timer, Note, Op, O
 
 /// The reason why a message was lost, which also determines the cause of its `Dropped` event.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub enum Loss {
+pub enum DropReason {
     /// The link was cut while the message was in flight. Caused by the cut.
     CutInFlight,
     /// The link was already cut. Caused by the cut.
@@ -133,9 +133,9 @@ pub enum Loss {
     /// The sender has no link to the receiver. Caused by the step's root.
     NoLink,
     /// Random packet loss. Caused by the message's `Sent`.
-    Chance,
+    Random,
     /// An [`Action::DropMessage`], which has no cause.
-    Picked(By),
+    Injected(Initiator),
     /// The receiver's inbox had reached [`INBOX_MAX`](crate::limits::INBOX_MAX). Caused by the message's `Sent`.
     InboxFull,
 }

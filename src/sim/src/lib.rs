@@ -41,22 +41,21 @@ pub mod world;
 #[cfg(test)]
 mod tests;
 
-pub use action::{Action, By, ClockChange, Pick, Scheduled, Target, Targets};
+pub use action::{Action, ClockChange, Initiator, MessageSelector, Scheduled, Target, Targets};
 pub use causality::EventSet;
 pub use digest::Digest;
-pub use error::Refused;
-pub use event::{Event, EventKind, EventKindOf, Loss};
+pub use error::ActionError;
+pub use event::{DropReason, Event, EventKind, EventKindOf};
 pub use id::{EventId, MsgId, OpId, ProcessId};
 pub use in_flight::InFlight;
 pub use limits::Limit;
 pub use links::Cut;
-pub use network::{Change, Latency, Network, Quality, Share};
+pub use network::{Latency, LinkOverride, LinkQuality, Network, Share};
 pub use process::{
     Context, Disk, DiskOf, Effect, EffectOf, Monitor, MsgOf, NoteOf, OpOf, OutcomeOf, Process, Protocol, TimerOf,
     ViolationOf,
 };
-pub use rng as draw;
-pub use rng::{Chance, Purpose};
+pub use rng::{DrawPurpose, KeyedRng};
 pub use time::{Span, Time};
 pub use timeline::Timeline;
 pub use trace::Trace;

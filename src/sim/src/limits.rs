@@ -29,9 +29,9 @@ pub const INBOX_MAX: u32 = 4_096;
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Limit {
     /// See [`EVENTS_PER_INSTANT_MAX`].
-    EventsInOneInstant,
+    EventsPerInstant,
     /// See [`EVENTS_MAX`].
-    EventsInAll,
+    TotalEvents,
     /// See [`IN_FLIGHT_MAX`].
     MessagesInFlight,
 }
@@ -39,8 +39,8 @@ pub enum Limit {
 impl fmt::Display for Limit {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
-            Self::EventsInOneInstant => write!(f, "more than {EVENTS_PER_INSTANT_MAX} events happen at one moment"),
-            Self::EventsInAll => write!(f, "more than {EVENTS_MAX} events have happened"),
+            Self::EventsPerInstant => write!(f, "more than {EVENTS_PER_INSTANT_MAX} events happen at one moment"),
+            Self::TotalEvents => write!(f, "more than {EVENTS_MAX} events have happened"),
             Self::MessagesInFlight => write!(f, "more than {IN_FLIGHT_MAX} messages are in flight at once"),
         }
     }

@@ -2,9 +2,9 @@
 
 use std::sync::Arc;
 
-use crate::action::By;
+use crate::action::Initiator;
 use crate::id::{EventId, ProcessId};
-use crate::network::{Change, Network, Quality};
+use crate::network::{LinkOverride, LinkQuality, Network};
 use crate::time::Time;
 
 /// The links that one action cut, for as long as any of them stays cut.
@@ -13,7 +13,7 @@ pub struct Cut {
     /// The action's `Cut` event.
     pub event: EventId,
     pub since: Time,
-    pub by: By,
+    pub by: Initiator,
     /// The groups that the action separated.
     pub sides: Vec<Vec<ProcessId>>,
     /// The links that haven't been healed yet, as (sender, receiver).
@@ -23,14 +23,14 @@ pub struct Cut {
 /// The state of all links. The tables are quadratic in the number of processes, so checkpoints share them.
 #[derive(Clone, Debug)]
 pub(crate) struct Links {
-    population: u8,
+    process_count: u8,
     /// A matrix with one row per sender and one column per receiver.
     exists: Arc<Vec<bool>>,
     /// The event that cut each link, indexed like `exists`. Empty until the first cut.
     cut_by: Arc<Vec<Option<EventId>>>,
     send_counters: Vec<SendCounter>,
     cuts: Vec<Cut>,
-    default_quality: Quality,
+    default_quality: LinkQuality,
     initial_overrides: Arc<QualityOverrides>,
     overrides: Arc<QualityOverrides>,
 }
@@ -39,18 +39,18 @@ pub(crate) struct Links {
 pub(crate) type DirectedLink = (ProcessId, ProcessId);
 
 /// The links that don't have the default quality, sorted by link.
-type QualityOverrides = Vec<(DirectedLink, Quality)>;
+type QualityOverrides = Vec<(DirectedLink, LinkQuality)>;
 
 impl Links {
-    pub(crate) fn new(population: u8, network: &Network, are_linked: &dyn Fn(ProcessId, ProcessId) -> bool) -> Self {
-        let ids = || (0..population).map(ProcessId);
+    pub(crate) fn new(process_count: u8, network: &Network, are_linked: &dyn Fn(ProcessId, ProcessId) -> bool) -> Self {
+        let ids = || (0..process_count).map(ProcessId);
         let links = ids().flat_map(|a| ids().map(move |b| (a, b)));
         let exists = Arc::new(links.map(|(a, b)| a != b && are_linked(a, b)).collect());
-        let send_counters = vec![SendCounter::default(); population.into()];
+        let send_counters = vec![SendCounter::default(); process_count.into()];
         let overrides = Arc::new(initial_overrides(network));
 
         Self {
-            population,
+            process_count,
             exists,
             cut_by: Arc::default(),
             send_counters,
@@ -61,17 +61,17 @@ impl Links {
         }
     }
 
-    pub(crate) fn population(&self) -> u8 {
-        self.population
+    pub(crate) fn process_count(&self) -> u8 {
+        self.process_count
     }
 
     fn index(&self, from: ProcessId, to: ProcessId) -> usize {
-        from.index() * usize::from(self.population) + to.index()
+        from.index() * usize::from(self.process_count) + to.index()
     }
 
     /// Whether the topology has this link, even if it is currently cut.
     pub(crate) fn exists(&self, from: ProcessId, to: ProcessId) -> bool {
-        from.0 < self.population && to.0 < self.population && self.exists[self.index(from, to)]
+        from.0 < self.process_count && to.0 < self.process_count && self.exists[self.index(from, to)]
     }
 
     /// The event that cut this direction of a link, if it is cut.
@@ -109,36 +109,36 @@ impl Links {
         size_of_val(self.cut_by.as_slice()) + counters + cuts
     }
 
-    pub(crate) fn quality(&self, from: ProcessId, to: ProcessId) -> Quality {
+    pub(crate) fn quality(&self, from: ProcessId, to: ProcessId) -> LinkQuality {
         *find_override(&self.overrides, (from, to)).unwrap_or(&self.default_quality)
     }
 
     /// Returns the difference between a link's current and initial quality, if there is one.
-    pub(crate) fn current_override(&self, link: DirectedLink) -> Option<Change> {
+    pub(crate) fn current_override(&self, link: DirectedLink) -> Option<LinkOverride> {
         if Arc::ptr_eq(&self.overrides, &self.initial_overrides) {
             return None;
         }
         let initial = self.quality_after(link, None);
         let current = self.quality(link.0, link.1);
-        let change = Change {
+        let change = LinkOverride {
             latency: (current.latency != initial.latency).then_some(current.latency),
             loss: (current.loss != initial.loss).then_some(current.loss),
             duplication: (current.duplication != initial.duplication).then_some(current.duplication),
             reordering: (current.reordering != initial.reordering).then_some(current.reordering),
         };
-        (change != Change::default()).then_some(change)
+        (change != LinkOverride::default()).then_some(change)
     }
 
     /// Returns the quality that [`Self::shape`] would give a link.
-    pub(crate) fn quality_after(&self, link: DirectedLink, change: Option<Change>) -> Quality {
+    pub(crate) fn quality_after(&self, link: DirectedLink, change: Option<LinkOverride>) -> LinkQuality {
         match change {
-            Some(change) => self.quality(link.0, link.1).with(change),
+            Some(change) => self.quality(link.0, link.1).with_override(change),
             None => *find_override(&self.initial_overrides, link).unwrap_or(&self.default_quality),
         }
     }
 
     /// Applies `change` to `links`, which must be sorted. `None` restores their initial quality.
-    pub(crate) fn shape(&mut self, links: &[DirectedLink], change: Option<Change>) {
+    pub(crate) fn shape(&mut self, links: &[DirectedLink], change: Option<LinkOverride>) {
         // Merge the two sorted lists.
         let mut overrides = QualityOverrides::with_capacity(self.overrides.len() + links.len());
         let mut existing = self.overrides.iter().peekable();
@@ -172,7 +172,7 @@ impl Links {
         }
         for cut in &mut self.cuts {
             cut.links.retain(|&(from, to)| {
-                self.cut_by[from.index() * usize::from(self.population) + to.index()] == Some(cut.event)
+                self.cut_by[from.index() * usize::from(self.process_count) + to.index()] == Some(cut.event)
             });
         }
         self.cuts.retain(|cut| !cut.links.is_empty());
@@ -185,7 +185,7 @@ pub(crate) struct LinkState<'a> {
     pub(crate) send_index: u32,
     /// The event that cut the link, if it is cut.
     pub(crate) cut: Option<EventId>,
-    pub(crate) quality: &'a Quality,
+    pub(crate) quality: &'a LinkQuality,
 }
 
 /// Counts one process's messages per receiver within an instant, so that each gets its own random draws.
@@ -213,7 +213,7 @@ impl SendCounter {
 }
 
 #[inline]
-fn find_override(overrides: &QualityOverrides, link: DirectedLink) -> Option<&Quality> {
+fn find_override(overrides: &QualityOverrides, link: DirectedLink) -> Option<&LinkQuality> {
     if overrides.is_empty() {
         return None;
     }
@@ -226,8 +226,8 @@ fn initial_overrides(network: &Network) -> QualityOverrides {
     for &(from, to, change) in &network.links {
         let link = (from, to);
         match overrides.binary_search_by_key(&link, |&(link, _)| link) {
-            Ok(index) => overrides[index].1 = overrides[index].1.with(change),
-            Err(index) => overrides.insert(index, (link, network.quality.with(change))),
+            Ok(index) => overrides[index].1 = overrides[index].1.with_override(change),
+            Err(index) => overrides.insert(index, (link, network.quality.with_override(change))),
         }
     }
     overrides

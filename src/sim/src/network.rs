@@ -3,7 +3,7 @@
 use serde::{Deserialize, Serialize};
 
 use crate::id::ProcessId;
-use crate::rng::{Chance, Purpose, scale};
+use crate::rng::{DrawPurpose, KeyedRng, scale};
 use crate::time::{Span, Time};
 
 /// A distribution of one-way delays.
@@ -36,7 +36,7 @@ impl Share {
 
 /// The behaviour of one direction of a link.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
-pub struct Quality {
+pub struct LinkQuality {
     pub latency: Latency,
     pub loss: Share,
     pub duplication: Share,
@@ -46,7 +46,7 @@ pub struct Quality {
 
 /// A partial [`LinkQuality`]. Fields that are `None` stay as they are.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize)]
-pub struct Change {
+pub struct LinkOverride {
     pub latency: Option<Latency>,
     pub loss: Option<Share>,
     pub duplication: Option<Share>,
@@ -57,16 +57,16 @@ pub struct Change {
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
 pub struct Network {
     /// The default for all links.
-    pub quality: Quality,
+    pub quality: LinkQuality,
     /// Exceptions for single links, as (sender, receiver, override).
-    pub links: Vec<(ProcessId, ProcessId, Change)>,
+    pub links: Vec<(ProcessId, ProcessId, LinkOverride)>,
 }
 
 impl Network {
     /// Returns a reliable network with latencies in `min..=max`.
     pub const fn uniform(min: Span, max: Span) -> Self {
         let latency = Latency::Uniform(min, max);
-        let quality = Quality { latency, loss: Share(0), duplication: Share(0), reordering: Share(0) };
+        let quality = LinkQuality { latency, loss: Share(0), duplication: Share(0), reordering: Share(0) };
         Self { quality, links: Vec::new() }
     }
 }
@@ -107,7 +107,7 @@ impl Latency {
 /// independent of each other.
 #[derive(Clone, Copy)]
 pub(crate) struct SendKey {
-    pub(crate) rng: Chance,
+    pub(crate) rng: KeyedRng,
     pub(crate) from: ProcessId,
     pub(crate) to: ProcessId,
     pub(crate) at: Time,
@@ -117,25 +117,25 @@ pub(crate) struct SendKey {
 
 impl SendKey {
     #[inline]
-    fn bits(self, purpose: Purpose) -> u64 {
+    fn bits(self, purpose: DrawPurpose) -> u64 {
         let link = u64::from(self.from.0) * 256 + u64::from(self.to.0);
         self.rng.bits(purpose, link, self.at, self.send_index)
     }
 
     #[inline]
-    fn draw_bool(self, probability: Share, purpose: Purpose) -> bool {
+    fn draw_bool(self, probability: Share, purpose: DrawPurpose) -> bool {
         probability != Share(0) && probability.sample(self.bits(purpose))
     }
 }
 
-impl Quality {
+impl LinkQuality {
     /// Whether the latency range isn't empty and no probability exceeds 100%.
-    pub fn is_possible(&self) -> bool {
+    pub fn is_valid(&self) -> bool {
         self.latency.is_valid() && self.loss.max(self.duplication).max(self.reordering) <= Share::ALL
     }
 
     #[must_use]
-    pub fn with(self, change: Change) -> Self {
+    pub fn with_override(self, change: LinkOverride) -> Self {
         Self {
             latency: change.latency.unwrap_or(self.latency),
             loss: change.loss.unwrap_or(self.loss),
@@ -146,23 +146,23 @@ impl Quality {
 
     #[inline]
     pub(crate) fn draw_latency(&self, key: SendKey) -> Span {
-        let latency = self.latency.sample(key.bits(Purpose::Latency));
-        if key.draw_bool(self.reordering, Purpose::Reordering) { latency + latency } else { latency }
+        let latency = self.latency.sample(key.bits(DrawPurpose::Latency));
+        if key.draw_bool(self.reordering, DrawPurpose::Reordering) { latency + latency } else { latency }
     }
 
     #[inline]
     pub(crate) fn draw_loss(&self, key: SendKey) -> bool {
-        key.draw_bool(self.loss, Purpose::Loss)
+        key.draw_bool(self.loss, DrawPurpose::Loss)
     }
 
     /// Decides whether the network duplicates a message, and if so returns the copy's latency.
     #[inline]
     pub(crate) fn draw_duplicate(&self, key: SendKey) -> Option<Span> {
-        let is_duplicated = key.draw_bool(self.duplication, Purpose::Duplication);
-        is_duplicated.then(|| self.draw_copy_latency(key, Purpose::CopyLatency))
+        let is_duplicated = key.draw_bool(self.duplication, DrawPurpose::Duplication);
+        is_duplicated.then(|| self.draw_copy_latency(key, DrawPurpose::CopyLatency))
     }
 
-    pub(crate) fn draw_copy_latency(&self, key: SendKey, purpose: Purpose) -> Span {
+    pub(crate) fn draw_copy_latency(&self, key: SendKey, purpose: DrawPurpose) -> Span {
         self.latency.sample(key.bits(purpose))
     }
 }

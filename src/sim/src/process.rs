@@ -11,9 +11,9 @@ use core::fmt::Debug;
 use core::hash::Hash;
 
 use crate::action::Target;
-use crate::error::Refused;
+use crate::error::ActionError;
 use crate::id::{OpId, ProcessId};
-use crate::rng::{Chance, Purpose};
+use crate::rng::{DrawPurpose, KeyedRng};
 use crate::time::{Span, Time};
 
 /// A server or a client, written as a sans-I/O state machine.
@@ -57,14 +57,14 @@ pub struct Context<'a, P: Process> {
     wall_clock_us: i64,
     /// The true simulated time. It keys random draws, and is hidden from the process.
     at: Time,
-    rng: Chance,
+    rng: KeyedRng,
     draw_count: u32,
     effects: &'a mut Vec<EffectOf<P>>,
 }
 
 impl<'a, P: Process> Context<'a, P> {
     /// Creates the context for one step at the true time `at`, when the process's own clock reads `clock`.
-    pub fn new(id: ProcessId, at: Time, clock: Time, rng: Chance, effects: &'a mut Vec<EffectOf<P>>) -> Self {
+    pub fn new(id: ProcessId, at: Time, clock: Time, rng: KeyedRng, effects: &'a mut Vec<EffectOf<P>>) -> Self {
         Self { id, clock, wall_clock_us: clock.0.cast_signed(), at, rng, draw_count: 0, effects }
     }
 
@@ -76,12 +76,12 @@ impl<'a, P: Process> Context<'a, P> {
 
     /// Continues the count of an earlier step in the same instant, so that random numbers don't repeat.
     #[must_use]
-    pub fn after_draws(self, draw_count: u32) -> Self {
+    pub fn with_draw_count(self, draw_count: u32) -> Self {
         Self { draw_count, ..self }
     }
 
     /// Returns the number of random draws that the process has made in this instant.
-    pub fn draws(&self) -> u32 {
+    pub fn draw_count(&self) -> u32 {
         self.draw_count
     }
 
@@ -96,7 +96,7 @@ impl<'a, P: Process> Context<'a, P> {
     }
 
     /// Reads the wall clock. It drifts with the monotonic clock, and can also jump, even to below zero.
-    pub fn wall(&self) -> i64 {
+    pub fn wall_clock_us(&self) -> i64 {
         self.wall_clock_us
     }
 
@@ -104,12 +104,12 @@ impl<'a, P: Process> Context<'a, P> {
     pub fn random_span(&mut self, min: Span, max: Span) -> Span {
         let counter = self.draw_count;
         self.draw_count += 1;
-        self.rng.span(Purpose::Process, u64::from(self.id.0), self.at, counter, min, max)
+        self.rng.span(DrawPurpose::Process, u64::from(self.id.0), self.at, counter, min, max)
     }
 
     /// Runs a step of an embedded process, such as a Raft node inside a service. Returns its effects without applying
     /// them.
-    pub fn within<Q: Process>(&mut self, step: impl FnOnce(&mut Context<'_, Q>)) -> Vec<EffectOf<Q>> {
+    pub fn run_nested<Q: Process>(&mut self, step: impl FnOnce(&mut Context<'_, Q>)) -> Vec<EffectOf<Q>> {
         let Self { id, clock, wall_clock_us, at, rng, draw_count, .. } = *self;
         let mut effects = Vec::new();
         let mut inner = Context { id, clock, wall_clock_us, at, rng, draw_count, effects: &mut effects };
@@ -225,7 +225,7 @@ pub trait Disk: Clone + Default {
 
     /// Called for each write that a crash discards. Override it only for state that a real system wouldn't keep on
     /// disk, such as counters that model TCP connections.
-    fn lose(&mut self, _write: &Self::Write) {}
+    fn on_write_lost(&mut self, _write: &Self::Write) {}
 
     /// Erases the disk. Override it for the same kind of state as [`Self::on_write_lost`].
     fn wipe(&mut self) {
@@ -248,10 +248,10 @@ pub trait Protocol: Clone {
     const TIMERS: &'static [(&'static str, <Self::Process as Process>::Timer)] = &[];
 
     /// Returns the number of servers and clients together.
-    fn population(&self) -> u8;
+    fn process_count(&self) -> u8;
 
     /// Returns the contents of a process's disk at the start of the run.
-    fn disk(&self, _id: ProcessId) -> <Self::Process as Process>::Disk {
+    fn initial_disk(&self, _id: ProcessId) -> <Self::Process as Process>::Disk {
         Default::default()
     }
 
@@ -262,25 +262,25 @@ pub trait Protocol: Clone {
     fn monitor(&self) -> Self::Monitor;
 
     /// Whether the topology links two processes. Must be symmetric.
-    fn linked(&self, a: ProcessId, b: ProcessId) -> bool;
+    fn are_linked(&self, a: ProcessId, b: ProcessId) -> bool;
 
     /// Returns the process at position `index`, in id order, among those that currently have `role`. Crashed processes
     /// are `None` in `processes`.
-    fn find(&self, role: &str, index: u8, processes: &[Option<Self::Process>]) -> Option<ProcessId>;
+    fn find_by_role(&self, role: &str, index: u8, processes: &[Option<Self::Process>]) -> Option<ProcessId>;
 
     /// Replaces the roles that `op` refers to with process ids. Returns `None` if it refers to no role.
     ///
     /// # Errors
     /// Passes on the error from `resolve` if no process has such a role.
-    fn meant(
+    fn resolve_roles(
         _op: &OpOf<Self>,
-        _resolve: &dyn Fn(&Target) -> Result<ProcessId, Refused>,
-    ) -> Result<Option<OpOf<Self>>, Refused> {
+        _resolve: &dyn Fn(&Target) -> Result<ProcessId, ActionError>,
+    ) -> Result<Option<OpOf<Self>>, ActionError> {
         Ok(None)
     }
 
     /// Returns the name by which a [`MessageSelector`](crate::MessageSelector) can match this message.
-    fn kind(_message: &<Self::Process as Process>::Msg) -> &'static str {
+    fn message_kind(_message: &<Self::Process as Process>::Msg) -> &'static str {
         "message"
     }
 
@@ -315,11 +315,11 @@ pub trait Monitor<P: Process>: Clone {
     }
 
     /// Called when a process is paused or resumed, but not when a crash ends its pause.
-    fn pauses(&mut self, _at: Time, _id: ProcessId, _is_paused: bool, _processes: &[Option<P>]) {}
+    fn on_pause_changed(&mut self, _at: Time, _id: ProcessId, _is_paused: bool, _processes: &[Option<P>]) {}
 
     /// Called when a message enters the inbox of a paused or slow process, and again when it leaves because the process
     /// handles it or crashes.
-    fn waits(&mut self, _at: Time, _id: ProcessId, _message: &P::Msg, _is_queued: bool) {}
+    fn on_inbox_changed(&mut self, _at: Time, _id: ProcessId, _message: &P::Msg, _is_queued: bool) {}
 
     /// See [`Process::bytes`].
     fn bytes(&self) -> usize {

@@ -11,7 +11,7 @@ use crate::time::{Span, Time};
 /// The subject of a draw is the directed link, unless stated otherwise.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 #[repr(u8)]
-pub enum Purpose {
+pub enum DrawPurpose {
     /// A message's latency.
     Latency = 1,
     /// A process's own draws, such as an election timeout. The subject is the process.
@@ -32,24 +32,24 @@ pub enum Purpose {
 
 /// The source of all randomness in a run. The same key always gives the same number.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub struct Chance {
+pub struct KeyedRng {
     mixed_seed: u64,
 }
 
-impl Chance {
+impl KeyedRng {
     pub const fn new(seed: u64) -> Self {
         Self { mixed_seed: mix(seed ^ 0x9e37_79b9_7f4a_7c15) }
     }
 
     /// Returns 64 random bits. `counter` distinguishes draws that share their purpose, subject and time.
-    pub const fn bits(self, purpose: Purpose, subject: u64, at: Time, counter: u32) -> u64 {
+    pub const fn bits(self, purpose: DrawPurpose, subject: u64, at: Time, counter: u32) -> u64 {
         let mut hash = mix(self.mixed_seed ^ (purpose as u64) ^ ((counter as u64) << 8));
         hash = mix(hash ^ subject);
         mix(hash ^ at.0)
     }
 
     /// Returns a uniformly distributed duration in `min..=max`, with a bias of at most 2^-64 per value.
-    pub fn span(self, purpose: Purpose, subject: u64, at: Time, counter: u32, min: Span, max: Span) -> Span {
+    pub fn span(self, purpose: DrawPurpose, subject: u64, at: Time, counter: u32, min: Span, max: Span) -> Span {
         debug_assert!(min <= max, "the range must not be empty");
         let width = max.0.saturating_sub(min.0).saturating_add(1);
         Span(min.0 + scale(self.bits(purpose, subject, at, counter), width))
@@ -80,13 +80,13 @@ mod tests {
     #[test]
     fn draws_never_change() {
         // Published share links depend on these values.
-        let rng = Chance::new(7);
+        let rng = KeyedRng::new(7);
         assert_eq!(mix(0), 0xe220_a839_7b1d_cdaf, "SplitMix64's first output for seed 0");
-        let bits = rng.bits(Purpose::Latency, 1, Time(1_000), 0);
-        assert_ne!(bits, rng.bits(Purpose::Latency, 1, Time(1_000), 1));
-        assert_ne!(bits, rng.bits(Purpose::Latency, 2, Time(1_000), 0));
-        assert_ne!(bits, rng.bits(Purpose::Loss, 1, Time(1_000), 0));
-        assert_ne!(bits, Chance::new(8).bits(Purpose::Latency, 1, Time(1_000), 0));
+        let bits = rng.bits(DrawPurpose::Latency, 1, Time(1_000), 0);
+        assert_ne!(bits, rng.bits(DrawPurpose::Latency, 1, Time(1_000), 1));
+        assert_ne!(bits, rng.bits(DrawPurpose::Latency, 2, Time(1_000), 0));
+        assert_ne!(bits, rng.bits(DrawPurpose::Loss, 1, Time(1_000), 0));
+        assert_ne!(bits, KeyedRng::new(8).bits(DrawPurpose::Latency, 1, Time(1_000), 0));
     }
 
     #[test]
@@ -100,10 +100,10 @@ mod tests {
 
     #[test]
     fn spans_fill_their_range_evenly() {
-        let rng = Chance::new(1);
+        let rng = KeyedRng::new(1);
         let mut histogram = [0_u32; 5];
         for us in 0..10_000 {
-            let span = rng.span(Purpose::Process, 3, Time(us), 0, Span(10), Span(14));
+            let span = rng.span(DrawPurpose::Process, 3, Time(us), 0, Span(10), Span(14));
             histogram[usize::try_from(span.0 - 10).unwrap()] += 1;
         }
         assert!(histogram.iter().all(|&count| (1_800..2_200).contains(&count)), "{histogram:?}");

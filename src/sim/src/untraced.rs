@@ -4,7 +4,7 @@ use crate::action::{Scheduled, sort_script};
 use crate::event::Event;
 use crate::network::Network;
 use crate::process::{OpOf, Protocol};
-use crate::rng::Chance;
+use crate::rng::KeyedRng;
 use crate::time::Time;
 use crate::trace::Trace;
 use crate::world::{Setup, World};
@@ -20,7 +20,7 @@ pub struct UntracedRun<P: Protocol> {
 impl<P: Protocol> UntracedRun<P> {
     /// Starts every process. The arguments are those of [`Timeline::new`](crate::Timeline::new).
     pub fn new(protocol: P, seed: u64, network: Network, script: Vec<Scheduled<OpOf<P>>>) -> Self {
-        let setup = Setup { protocol, rng: Chance::new(seed), network };
+        let setup = Setup { protocol, rng: KeyedRng::new(seed), network };
         let mut trace = Trace::outcomes_only();
         let world = World::new(&setup, &mut trace);
         Self { setup, script: sort_script(script), trace, world }

@@ -101,16 +101,16 @@ impl Builder<'_> {
                 }
                 self.items.push(Item::new(Kind::Figure, &lab.id, &lab.number, &lab.title, paragraph(&lab.caption)));
             }
-            Block::Board(block) => {
-                let exercise = &block.board;
-                if let Some(challenge) = &exercise.aim {
+            Block::History(block) => {
+                let exercise = &block.exercise;
+                if let Some(challenge) = &exercise.challenge {
                     self.add_challenge(&exercise.id, &challenge.goal);
                 }
                 let caption = paragraph(&exercise.caption);
                 self.items.push(Item::new(Kind::Figure, &exercise.id, &exercise.number, &exercise.title, caption));
             }
             // The choices are omitted, because most of them are false.
-            Block::Predict(prediction) => self.append_text(html! { p { (lesson_html(&prediction.question)) } }),
+            Block::Prediction(prediction) => self.append_text(html! { p { (lesson_html(&prediction.question)) } }),
             Block::Worksheet(sheet) => {
                 for decision in sheet.topics.iter().flat_map(|topic| &topic.decisions) {
                     self.append_text(html! { p { (lesson_html(&decision.title)) " " (lesson_html(&decision.text)) } });

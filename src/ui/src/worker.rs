@@ -1,7 +1,7 @@
 //! What runs in a Web Worker (`src/page/attack/worker.js`): the attacks. There is no window here.
 
 use js_sys::{Date, Function};
-use labs::attack::{self, Report, to_text};
+use labs::attack::{self, Report, encode_message};
 use wasm_bindgen::JsValue;
 
 /// How long reports on runs are collected before they are posted, in ms.
@@ -25,7 +25,7 @@ fn run_and_post_reports(work: Job, job: &str, post: &Function) {
         let is_urgent = matches!(report, Report::Finished | Report::Replayed { .. } | Report::Warnings(_));
         batch.push(report);
         if is_urgent || Date::now() - posted_at >= BATCH_MS {
-            let _ = post.call1(&JsValue::NULL, &to_text(&core::mem::take(&mut batch)).into());
+            let _ = post.call1(&JsValue::NULL, &encode_message(&core::mem::take(&mut batch)).into());
             posted_at = Date::now();
         }
     };

@@ -4,8 +4,8 @@
 //! progress at any time. Values repeat, which forces the general search, except in the cases named `distinct`.
 //! Transactions come from a simulated store at each isolation level.
 
-#[path = "../../../src/check/tests/history/chance.rs"]
-mod chance;
+#[path = "../../../src/check/tests/history/generator.rs"]
+mod generator;
 #[path = "../../../src/check/tests/history/transactions/store.rs"]
 mod store;
 
@@ -13,29 +13,29 @@ use std::hint::black_box;
 use std::thread::available_parallelism;
 use std::time::Duration;
 
-use chance::{Chance, Shape, random};
 use check::history::linear::Limits;
-use check::history::{Function, History, Level, ModelKind, Options, Verdict, judge};
+use check::history::{Function, History, Level, ModelKind, Options, Verdict, check_history};
 use check::transactions::{self, KeyKind};
 use criterion::{Criterion, criterion_group, criterion_main};
+use generator::{HistoryShape, Rng, generate_history};
 
 use Function::{Append, Cas, Dequeue, Enqueue, Read, Write};
 
 struct Case {
     name: &'static str,
     kind: ModelKind,
-    shape: Shape,
+    shape: HistoryShape,
 }
 
 fn cases() -> Vec<Case> {
-    let shape = |ops, clients, keys, values, asks: &[Function]| Shape {
-        ops,
-        clients,
-        keys,
-        values,
-        unknown: 0,
-        asks: asks.to_vec(),
-        lies: 0,
+    let shape = |ops, clients, keys, values, asks: &[Function]| HistoryShape {
+        op_count: ops,
+        client_count: clients,
+        key_count: keys,
+        value_count: values,
+        unknown_percent: 0,
+        functions: asks.to_vec(),
+        falsified_percent: 0,
     };
     let case = |name, kind, shape| Case { name, kind, shape };
     let (register, kv, queue) = (ModelKind::Register, ModelKind::Kv, ModelKind::Queue);
@@ -43,7 +43,11 @@ fn cases() -> Vec<Case> {
     let without_append = [Read, Read, Write];
     let with_append = [Read, Read, Read, Write, Append, Append, Append, Append];
     vec![
-        case("register, 80 ops, a third unknown", register, Shape { unknown: 33, ..shape(80, 10, 1, 5, &cas) }),
+        case(
+            "register, 80 ops, a third unknown",
+            register,
+            HistoryShape { unknown_percent: 33, ..shape(80, 10, 1, 5, &cas) },
+        ),
         case("register, 10,000 ops, 50 clients, 1 key", register, shape(10_000, 50, 1, 5, &cas)),
         case("kv, 1,700 ops, 10 clients, 10 keys", kv, shape(1_700, 10, 10, 5, &with_append)),
         case("kv, 1,700 ops, 50 clients, 10 keys", kv, shape(1_700, 50, 10, 5, &with_append)),
@@ -63,8 +67,8 @@ fn cases() -> Vec<Case> {
 /// Checks keys in parallel on all cores, as `cutset check` does.
 fn is_linearizable(history: &History, kind: ModelKind) -> bool {
     let threads = available_parallelism().map_or(1, |cores| cores.get() as u32);
-    let options = Options { kind: Some(kind), limits: Limits::default(), threads };
-    let report = judge(history, &[Level::Linearizable], options).expect("the history fits the model");
+    let options = Options { model: Some(kind), limits: Limits::default(), threads };
+    let report = check_history(history, &[Level::Linearizable], options).expect("the history fits the model");
     matches!(report.verdicts[..], [(Level::Linearizable, Verdict::Holds)])
 }
 
@@ -73,7 +77,7 @@ fn histories(c: &mut Criterion) {
     group.sample_size(10).warm_up_time(Duration::from_millis(200)).measurement_time(Duration::from_secs(1));
     for case in cases() {
         // Use several seeds, so that one lucky order doesn't skew the result.
-        let histories: Vec<History> = (0..10).map(|seed| random(&mut Chance(seed), &case.shape)).collect();
+        let histories: Vec<History> = (0..10).map(|seed| generate_history(&mut Rng(seed), &case.shape)).collect();
         for history in &histories {
             assert!(is_linearizable(history, case.kind), "{}", case.name);
         }
@@ -89,12 +93,19 @@ fn transactions(c: &mut Criterion) {
     group.sample_size(10).warm_up_time(Duration::from_millis(200)).measurement_time(Duration::from_secs(1));
     for (kind, name) in [(KeyKind::List, "lists"), (KeyKind::Register, "registers")] {
         for level in transactions::Level::ALL {
-            let workload =
-                store::Workload { level, kind, transactions: 100_000, clients: 10, keys: 20, ops_max: 4, unknown: 2 };
-            let history = store::record(&store::run(&mut Chance(1), &workload));
-            let run_checker = || transactions::judge(black_box(&history), level, Limits::default());
+            let workload = store::Workload {
+                level,
+                kind,
+                transaction_count: 100_000,
+                client_count: 10,
+                key_count: 20,
+                ops_max: 4,
+                unknown_percent: 2,
+            };
+            let history = store::record(&store::run(&mut Rng(1), &workload));
+            let run_checker = || transactions::check_transactions(black_box(&history), level, Limits::default());
             assert_eq!(run_checker().verdict(level), transactions::Verdict::Holds, "{workload:?}");
-            group.bench_function(format!("100,000 on {name}, {}", level.word()), |b| b.iter(run_checker));
+            group.bench_function(format!("100,000 on {name}, {}", level.name()), |b| b.iter(run_checker));
         }
     }
     group.finish();

@@ -1,6 +1,6 @@
 //! The benchmarks' workloads, which are the same natively and in WASM. The timing is in `benches/`.
 
-use labs::{Lab, decode};
+use labs::{Lab, decode_lab};
 use model::View;
 use model::scenario::ClientConfig;
 use model::testing::{self, action_at, writer};
@@ -103,7 +103,7 @@ pub fn run_to_end(scenario: &Scenario) -> Run {
 /// # Panics
 /// If the code is invalid.
 pub fn open_lab(code: &str) -> View {
-    let lab = decode(code).expect("the golden file's labs can be read");
+    let lab = decode_lab(code).expect("the golden file's labs can be read");
     let mut run = start_run(&lab.scenario);
     run.seek(lab.poster);
     run.view()
@@ -112,6 +112,6 @@ pub fn open_lab(code: &str) -> View {
 /// Returns the code of the lab with the most actions in the golden file, which must contain a lab.
 pub fn largest_lab_code(golden: &str) -> String {
     let lines = GoldenRun::parse_all(golden);
-    let action_count = |code: &&String| decode(code).map_or(0, |lab: Lab| lab.scenario.script.len());
+    let action_count = |code: &&String| decode_lab(code).map_or(0, |lab: Lab| lab.scenario.script.len());
     lines.iter().filter_map(GoldenRun::code).max_by_key(action_count).expect("the golden file has labs").clone()
 }

@@ -22,7 +22,7 @@ pub enum GoldenRun {
 impl GoldenRun {
     /// Runs the lab on this platform to compute its hash.
     pub fn from_lab(lab: &Lab) -> Self {
-        Self::Lab { id: lab.id.clone(), hash: crate::trace_hash(&lab.scenario), code: labs::encode(lab) }
+        Self::Lab { id: lab.id.clone(), hash: crate::trace_hash(&lab.scenario), code: labs::encode_lab(lab) }
     }
 
     /// Runs the scenario on this platform to compute its hash.
@@ -72,7 +72,7 @@ impl GoldenRun {
     pub fn scenario(&self) -> Scenario {
         match self {
             Self::Lab { id, code, .. } => {
-                let lab = labs::decode(code).unwrap_or_else(|error| panic!("lab {id}: {error}"));
+                let lab = labs::decode_lab(code).unwrap_or_else(|error| panic!("lab {id}: {error}"));
                 assert_eq!(&lab.id, id, "the code belongs to another lab");
                 lab.scenario
             }

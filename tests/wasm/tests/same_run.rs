@@ -1,6 +1,6 @@
 //! A scenario determines its run byte for byte: natively, in WASM, and in every later version.
 
-use labs::{decode, encode};
+use labs::{decode_lab, encode_lab};
 use registry::{Run, Scenario, random};
 use sim::{Action, ProcessId, Span, Target, Time};
 #[cfg(target_arch = "wasm32")]
@@ -43,7 +43,7 @@ fn every_lab_code_round_trips() {
     let codes: Vec<&String> = lines.iter().filter_map(GoldenRun::code).collect();
     assert!(!codes.is_empty());
     for code in codes {
-        assert_eq!(&encode(&decode(code).unwrap()), code);
+        assert_eq!(&encode_lab(&decode_lab(code).unwrap()), code);
     }
 }
 
@@ -97,7 +97,7 @@ mod native {
     /// Returns the hash for every frame address, including the old addresses of lessons that have moved.
     fn frame_hashes(course: &Course, edition: u32) -> FrameHashes {
         let lessons = course.lessons().map(|lesson| (&*lesson.id, &*lesson.id, &lesson.page));
-        let moved = course.moved.iter().filter_map(|moved| {
+        let moved = course.redirects.iter().filter_map(|moved| {
             let lesson = course.lessons().find(|lesson| lesson.path() == moved.to)?;
             Some((moved.from.trim_end_matches('/').rsplit('/').next()?, &*lesson.id, &lesson.page))
         });

@@ -35,7 +35,7 @@ impl Facts {
         Finding::at_least(Unit::Count.meter(count, u64::from(min)), description)
     }
 
-    pub(super) fn check_waiting_time(&self, name: &str, lasting: Span) -> Finding {
+    pub(super) fn check_waiting_time(&self, name: &str, duration: Span) -> Finding {
         let Some(client) = self.client(name) else {
             return Finding::unknown(format!("there is no client {name}"));
         };
@@ -46,7 +46,7 @@ impl Facts {
             }
             None => (Span::ZERO, format!("{name} isn't waiting")),
         };
-        Finding::at_least(Unit::Micros.meter(waited.0, lasting.0), description)
+        Finding::at_least(Unit::Micros.meter(waited.0, duration.0), description)
     }
 
     pub(super) fn check_last_read(&self, name: &str, read_key: &str, value: Option<&str>) -> Finding {
@@ -98,8 +98,8 @@ impl Facts {
         let is_known = self.at().0 >= to.0 && total > 0;
         Finding {
             holds: is_known && is_in_range,
-            known: is_known,
-            found: description,
+            is_known,
+            description,
             progress: min.map(|min| Unit::Percent.meter(percent, u64::from(min))),
         }
     }
@@ -133,14 +133,14 @@ impl Facts {
 
     pub(super) fn check_success_rate(
         &self,
-        lasting: Span,
+        duration: Span,
         client_name: Option<&str>,
         min: Option<u8>,
         max: Option<u8>,
     ) -> Finding {
         let is_selected =
             |id| self.view.clients.iter().any(|client| client.id == id && Some(&*client.name) == client_name);
-        let from = self.at() - lasting;
+        let from = self.at() - duration;
         let mut completed_count = 0_u64;
         let mut success_count = 0_u64;
         let ops = self.history.iter().filter(|op| client_name.is_none() || is_selected(op.id.client));
@@ -153,10 +153,10 @@ impl Facts {
         let percent = success_count.saturating_mul(100) / completed_count.max(1);
         let is_in_range = is_percent_in_range(percent, min, max);
         let requests = format_count(completed_count, "request", "requests");
-        let window = model::headline::format_span(lasting);
+        let window = model::headline::format_span(duration);
         let description = format!("{success_count} of {requests} succeeded in the last {window}: {percent} percent");
-        let is_known = completed_count > 0 && self.at().0 >= lasting.0;
-        Finding { known: is_known, ..Finding::new(is_known && is_in_range, description) }
+        let is_known = completed_count > 0 && self.at().0 >= duration.0;
+        Finding { is_known, ..Finding::new(is_known && is_in_range, description) }
     }
 
     pub(super) fn check_effect_count(&self, name: &str, min: u32) -> Finding {

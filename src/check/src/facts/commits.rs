@@ -30,7 +30,7 @@ impl Facts {
         (intervals.len() as u64, interval_count)
     }
 
-    pub(super) fn check_no_commit_for(&self, lasting: Span) -> Finding {
+    pub(super) fn check_no_commit_for(&self, duration: Span) -> Finding {
         let commits = self.overview.server_lanes.iter().flat_map(|lane| lane.commit_times.iter().copied());
         let latest = commits.clone().max().unwrap_or(Time::ZERO);
         let gap_ends = sorted(commits.chain([self.at()]).collect());
@@ -45,9 +45,9 @@ impl Facts {
             previous = time;
         }
         // A gap that ended too early brings the goal no nearer, so only the current one counts as progress.
-        let gap = if longest >= lasting { longest } else { self.at().since(latest.min(self.at())) };
+        let gap = if longest >= duration { longest } else { self.at().since(latest.min(self.at())) };
         Finding::at_least(
-            Unit::Micros.meter(gap.0, lasting.0),
+            Unit::Micros.meter(gap.0, duration.0),
             format!("nothing was committed for {longest}, starting at {longest_start}"),
         )
     }

@@ -31,7 +31,7 @@ impl Facts {
             Predicate::Available { since, each, at_least, at_most } => {
                 self.check_availability(since.0, each.0, *at_least, *at_most)
             }
-            Predicate::NoCommitFor(lasting) => self.check_no_commit_for(lasting.0),
+            Predicate::NoCommitFor(duration) => self.check_no_commit_for(duration.0),
             Predicate::Figure { name, at_least, at_most } => self.check_figure(name, *at_least, *at_most),
             Predicate::Headline(words) => match &self.headline {
                 Some(text) => Finding::new(has_words(text, words), text.clone()),
@@ -50,8 +50,8 @@ impl Facts {
             | Predicate::Arrivals(_)
             | Predicate::Utilisation(_)
             | Predicate::Queued(_) => self.check_metric(predicate),
-            Predicate::Success { lasting, client, at_least, at_most } => {
-                self.check_success_rate(lasting.0, client.as_deref(), *at_least, *at_most)
+            Predicate::Success { duration, client, at_least, at_most } => {
+                self.check_success_rate(duration.0, client.as_deref(), *at_least, *at_most)
             }
             Predicate::Effects { client, at_least } => self.check_effect_count(client, *at_least),
             Predicate::FaultsOnlyOn(on) => self.check_faults_only_on(on),
@@ -65,13 +65,13 @@ impl Facts {
             }
             Predicate::Acknowledged(count) => self.check_acknowledged(*count),
             Predicate::AcknowledgedAmid { leaders, at_least: count } => self.check_acknowledged_amid(*leaders, *count),
-            Predicate::Waits { client, lasting } => self.check_waiting_time(client, lasting.0),
-            Predicate::LeadersAtOnce { count, lasting } => {
+            Predicate::Waits { client, duration } => self.check_waiting_time(client, duration.0),
+            Predicate::LeadersAtOnce { count, duration } => {
                 let words = format!("{} at once", format_count(u64::from(*count), "leader", "or more leaders"));
-                self.check_longest_period(lasting.0, &words, |leaders| leaders >= *count)
+                self.check_longest_period(duration.0, &words, |leaders| leaders >= *count)
             }
-            Predicate::NoLeaderFor(lasting) => {
-                self.check_longest_period(lasting.0, "without a leader", |leaders| leaders == 0)
+            Predicate::NoLeaderFor(duration) => {
+                self.check_longest_period(duration.0, "without a leader", |leaders| leaders == 0)
             }
             Predicate::ElectionsAtMost(count) => self.check_elections(*count, |actual, max| actual <= max),
             Predicate::ElectionsAtLeast(count) => self.check_elections(*count, |actual, min| actual >= min),
@@ -81,8 +81,8 @@ impl Facts {
             Predicate::All(inner) => self.combine(inner, false),
             Predicate::Any(inner) => self.combine(inner, true),
             Predicate::Not(inner) => {
-                let Finding { holds, known: is_known, found: description, .. } = self.evaluate(inner);
-                Finding { holds: is_known && !holds, known: is_known, found: description, progress: None }
+                let Finding { holds, is_known, description, .. } = self.evaluate(inner);
+                Finding { holds: is_known && !holds, is_known, description, progress: None }
             }
             Predicate::Linearizable(expected) => self.check_consistency(Level::Linearizable, *expected),
             Predicate::Consistent { model, holds } => self.check_consistency(*model, *holds),
@@ -94,11 +94,11 @@ impl Facts {
     /// The logic is three-valued: an unknown operand makes the result unknown, unless another operand decides it.
     fn combine(&self, operands: &[Predicate], is_any: bool) -> Finding {
         let findings: Vec<Finding> = operands.iter().map(|predicate| self.evaluate(predicate)).collect();
-        let is_decided = findings.iter().any(|finding| finding.known && finding.holds == is_any);
-        let is_known = is_decided || findings.iter().all(|finding| finding.known);
+        let is_decided = findings.iter().any(|finding| finding.is_known && finding.holds == is_any);
+        let is_known = is_decided || findings.iter().all(|finding| finding.is_known);
         // A failed "and" describes only the operands that failed.
-        let relevant = findings.iter().filter(|finding| is_any || !is_decided || finding.known && !finding.holds);
-        let mut descriptions: Vec<&str> = relevant.map(|finding| finding.found.as_str()).collect();
+        let relevant = findings.iter().filter(|finding| is_any || !is_decided || finding.is_known && !finding.holds);
+        let mut descriptions: Vec<&str> = relevant.map(|finding| finding.description.as_str()).collect();
         descriptions.dedup();
         if descriptions.len() > 1 {
             descriptions.retain(|description| *description != NOT_YET);
@@ -110,7 +110,7 @@ impl Facts {
             _ => findings.iter().find(is_percentage),
         };
         let progress = metered.filter(|_| !is_any).and_then(|finding| finding.progress);
-        Finding { holds: is_known && is_decided == is_any, known: is_known, found: descriptions.join("; "), progress }
+        Finding { holds: is_known && is_decided == is_any, is_known, description: descriptions.join("; "), progress }
     }
 
     fn check_metric(&self, predicate: &Predicate) -> Finding {

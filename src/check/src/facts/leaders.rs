@@ -21,7 +21,7 @@ impl Facts {
     /// Checks that the number of leaders satisfied `condition` for long enough without interruption.
     pub(super) fn check_longest_period(
         &self,
-        lasting: Span,
+        duration: Span,
         condition_text: &str,
         condition: impl Fn(u32) -> bool,
     ) -> Finding {
@@ -35,7 +35,7 @@ impl Facts {
             }
             None => (Span::ZERO, format!("never {condition_text}")),
         };
-        Finding::at_least(Unit::Micros.meter(length.0, lasting.0), description)
+        Finding::at_least(Unit::Micros.meter(length.0, duration.0), description)
     }
 
     /// Returns the periods so far in which the number of leaders satisfied `condition`, in order.

@@ -21,7 +21,7 @@ pub(super) fn evaluate(
     };
     match predicate {
         Predicate::Goodput(gauge) => {
-            let windows = system_windows(metrics, at, gauge.since, gauge.lasting)?;
+            let windows = system_windows(metrics, at, gauge.since, gauge.duration)?;
             let offered = count_requests(windows);
             // Answers to requests from just before the period count too, so cap the result at 100 percent.
             let in_time = sum(windows, |window| window.answered_in_time).min(offered);
@@ -29,25 +29,25 @@ pub(super) fn evaluate(
             Ok(check_bounds(Unit::Percent, percent(in_time, offered)?, *gauge, describe))
         }
         Predicate::Offered(gauge) => {
-            let offered = count_requests(system_windows(metrics, at, gauge.since, gauge.lasting)?);
-            let rate = offered.saturating_mul(1_000_000) / gauge.lasting.0.0.max(1);
+            let offered = count_requests(system_windows(metrics, at, gauge.since, gauge.duration)?);
+            let rate = offered.saturating_mul(1_000_000) / gauge.duration.0.0.max(1);
             Ok(check_bounds(Unit::Count, rate, *gauge, |rate| format!("{rate} requests a second")))
         }
         Predicate::Extra(gauge) => {
-            let windows = system_windows(metrics, at, gauge.since, gauge.lasting)?;
+            let windows = system_windows(metrics, at, gauge.since, gauge.duration)?;
             let offered = count_requests(windows);
             let extra = sum(windows, |window| window.retries_and_fanout);
             let describe = |share| format!("{extra} extra calls for {offered} requests: {share} per hundred");
             Ok(check_bounds(Unit::Percent, percent(extra, offered)?, *gauge, describe))
         }
-        Predicate::Latency { percentile, since, lasting, at_least, at_most } => {
-            let latencies = LatencyHistogram::from_windows(system_windows(metrics, at, *since, *lasting)?);
+        Predicate::Latency { percentile, since, duration, at_least, at_most } => {
+            let latencies = LatencyHistogram::from_windows(system_windows(metrics, at, *since, *duration)?);
             let latency = latencies.percentile(*percentile).ok_or("no request ended in this period")?;
             let holds = at_least.is_none_or(|min| min.0 <= latency) && at_most.is_none_or(|max| latency <= max.0);
             let description =
                 format!("{percentile} percent of {} requests ended within {latency}", latencies.sample_count());
             let progress = at_least.map(|min| Unit::Micros.meter(latency.0, min.0.0));
-            Ok(Finding { holds, known: true, found: description, progress })
+            Ok(Finding { holds, is_known: true, description, progress })
         }
         Predicate::Share(gauge) => {
             let node = node_metrics(gauge)?;
@@ -62,7 +62,7 @@ pub(super) fn evaluate(
         }
         Predicate::Arrivals(gauge) => {
             let received = count_calls(node_windows(node_metrics(gauge)?, at, gauge)?);
-            let offered = count_requests(system_windows(metrics, at, gauge.since, gauge.lasting)?);
+            let offered = count_requests(system_windows(metrics, at, gauge.since, gauge.duration)?);
             let describe =
                 |share| format!("{received} calls to {} for {offered} requests: {share} per hundred", gauge.node);
             Ok(check_bounds(Unit::Percent, percent(received, offered)?, gauge.gauge(), describe))
@@ -87,12 +87,12 @@ pub(super) fn evaluate(
 }
 
 /// Returns the start and end of the measured period, provided that it is over.
-fn period(at: Time, since: Option<SpanText>, lasting: SpanText) -> Result<(Time, Time), String> {
-    let lasting: Span = lasting.0;
+fn period(at: Time, since: Option<SpanText>, duration: SpanText) -> Result<(Time, Time), String> {
+    let duration: Span = duration.0;
     let (from, to) = match since {
-        Some(since) => (Time::ZERO + since.0, Time::ZERO + since.0 + lasting),
-        None if at.since(Time::ZERO) < lasting => return Err("too early to tell".to_owned()),
-        None => (at - lasting, at),
+        Some(since) => (Time::ZERO + since.0, Time::ZERO + since.0 + duration),
+        None if at.since(Time::ZERO) < duration => return Err("too early to tell".to_owned()),
+        None => (at - duration, at),
     };
     if to > at {
         Err(format!("it is measured until {}", model::headline::format_span(to.since(Time::ZERO))))
@@ -105,14 +105,14 @@ fn system_windows(
     metrics: &Metrics,
     at: Time,
     since: Option<SpanText>,
-    lasting: SpanText,
+    duration: SpanText,
 ) -> Result<&[WindowCounts], String> {
-    let (from, to) = period(at, since, lasting)?;
+    let (from, to) = period(at, since, duration)?;
     Ok(metrics.windows_between(from, to))
 }
 
 fn node_windows<'m>(node: &'m NodeMetrics, at: Time, gauge: &NodeGauge) -> Result<&'m [NodeCounts], String> {
-    let (from, to) = period(at, gauge.since, gauge.lasting)?;
+    let (from, to) = period(at, gauge.since, gauge.duration)?;
     Ok(node.windows_between(from, to))
 }
 
@@ -139,8 +139,8 @@ fn check_bounds(unit: Unit, value: u64, gauge: Gauge, describe: impl Fn(u64) -> 
         gauge.at_least.is_none_or(|min| u64::from(min) <= value) && gauge.at_most.is_none_or(|max| value <= max.into());
     Finding {
         holds,
-        known: true,
-        found: describe(value),
+        is_known: true,
+        description: describe(value),
         progress: gauge.at_least.map(|min| unit.meter(value, min.into())),
     }
 }
@@ -176,8 +176,8 @@ mod tests {
         SpanText(Span::from_millis(ms))
     }
 
-    fn gauge(since: Option<u64>, lasting: u64, at_least: u32) -> Gauge {
-        Gauge { since: since.map(ms), lasting: ms(lasting), at_least: Some(at_least), at_most: None }
+    fn gauge(since: Option<u64>, duration: u64, at_least: u32) -> Gauge {
+        Gauge { since: since.map(ms), duration: ms(duration), at_least: Some(at_least), at_most: None }
     }
 
     fn check(at_ms: u64, predicate: &Predicate, expected: Result<(bool, &str), &str>) {
@@ -185,7 +185,7 @@ mod tests {
             ["A", "B"].iter().position(|node| *node == name).map(|index| ProcessId(u8::try_from(index).unwrap()))
         };
         let result = evaluate(&metrics(), Time(at_ms * 1_000), predicate, find_node);
-        let result = result.map(|finding| (finding.holds, finding.found));
+        let result = result.map(|finding| (finding.holds, finding.description));
         assert_eq!(
             result.as_ref().map(|(holds, description)| (*holds, description.as_str())).map_err(String::as_str),
             expected,
@@ -195,7 +195,7 @@ mod tests {
 
     #[test]
     fn goodput_counts_only_the_windows_inside_the_period() {
-        let goodput = |since, lasting| Predicate::Goodput(gauge(since, lasting, 80));
+        let goodput = |since, duration| Predicate::Goodput(gauge(since, duration, 80));
         check(400, &goodput(Some(0), 400), Ok((false, "25 of 40 requests answered in time: 63 percent")));
         check(400, &goodput(Some(0), 250), Ok((true, "20 of 20 requests answered in time: 100 percent")));
         check(200, &goodput(None, 200), Ok((true, "20 of 20 requests answered in time: 100 percent")));
@@ -214,7 +214,7 @@ mod tests {
         let node_gauge = |node: &str, at_least| NodeGauge {
             node: node.to_owned(),
             since: None,
-            lasting: ms(400),
+            duration: ms(400),
             at_least: Some(at_least),
             at_most: None,
         };
@@ -236,7 +236,7 @@ mod tests {
         let latency = |at_most| Predicate::Latency {
             percentile: 99,
             since: None,
-            lasting: ms(400),
+            duration: ms(400),
             at_least: None,
             at_most: Some(ms(at_most)),
         };

@@ -56,8 +56,8 @@ pub(crate) struct Facts {
 
 impl Predicate {
     /// Seeks to `at` and evaluates the predicate there. The result is unknown if the run doesn't get that far.
-    pub fn judge(&self, run: &mut Run, at: Time) -> Finding {
-        match stop::reach(run, at) {
+    pub fn evaluate(&self, run: &mut Run, at: Time) -> Finding {
+        match stop::try_seek(run, at) {
             Ok(()) => Facts::at_cursor(run, [self]).evaluate(self),
             Err(reason) => Finding::unknown(reason),
         }
@@ -98,8 +98,8 @@ impl Facts {
         if !facts.view.is_plain_store {
             facts.consistency_report = Err("this system isn't a key-value store".to_owned());
         } else if !required.levels.is_empty() {
-            let history = ClientHistory::of(&facts.history, at, &|id| client_name(&facts.view, id));
-            facts.consistency_report = history.judge(&required.levels);
+            let history = ClientHistory::from_records(&facts.history, at, &|id| client_name(&facts.view, id));
+            facts.consistency_report = history.check(&required.levels);
         }
         facts.lost_writes = facts.newest_leader().map_or_else(Vec::new, |leader| run.missing_acked_writes(leader.id));
         facts

@@ -33,7 +33,7 @@ impl Facts {
     }
 
     pub(super) fn check_consistency(&self, level: Level, expected: bool) -> Finding {
-        let phrase = level.phrase();
+        let phrase = level.adjective();
         match self.verdict(level) {
             Some(Verdict::Holds) => Finding::new(expected, format!("the clients' history is {phrase}")),
             Some(Verdict::Fails(witness)) => {
@@ -43,7 +43,7 @@ impl Facts {
             Some(Verdict::Unknown(bound)) => {
                 Finding::unknown(format!("unknown whether it is {phrase}: {bound} was reached"))
             }
-            Some(Verdict::NotJudged { .. }) => {
+            Some(Verdict::Unsupported { .. }) => {
                 Finding::unknown(format!("unknown whether it is {phrase}: that isn't defined for appends"))
             }
             None => {

@@ -2,7 +2,7 @@
 //!
 //! It is represented as operations that have already completed, so the search needs no special case for it.
 
-use super::op::{Answer, Call, Datum, SearchItem};
+use super::op::{Call, Datum, Response, SearchItem};
 
 /// A synthetic operation that sets up part of a key's initial state.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -20,7 +20,7 @@ impl InitialOp {
             op_index: SearchItem::SYNTHETIC,
             process: self.process,
             call: self.call,
-            response: Some(Answer::Done),
+            response: Some(Response::Done),
             invoked: 2 * index,
             deadline: 2 * index + 1,
         }

@@ -70,7 +70,7 @@ impl Level {
     ];
 
     /// The name on the command line and in JSON.
-    pub const fn word(self) -> &'static str {
+    pub const fn name(self) -> &'static str {
         match self {
             Self::Linearizable => "linearizable",
             Self::Sequential => "sequential",
@@ -84,7 +84,7 @@ impl Level {
     }
 
     /// The words that complete "the history is …".
-    pub const fn phrase(self) -> &'static str {
+    pub const fn adjective(self) -> &'static str {
         match self {
             Self::Linearizable => "linearizable",
             Self::Sequential => "sequentially consistent",
@@ -116,7 +116,7 @@ impl Level {
 
 impl fmt::Display for Level {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str(self.word())
+        f.write_str(self.name())
     }
 }
 
@@ -124,8 +124,8 @@ impl FromStr for Level {
     type Err = String;
 
     fn from_str(text: &str) -> Result<Self, String> {
-        Self::ALL.into_iter().find(|level| level.word() == text).ok_or_else(|| {
-            let names: Vec<_> = Self::ALL.map(Self::word).into();
+        Self::ALL.into_iter().find(|level| level.name() == text).ok_or_else(|| {
+            let names: Vec<_> = Self::ALL.map(Self::name).into();
             format!("`{text}` is not a consistency model; expected one of {}", names.join(", "))
         })
     }

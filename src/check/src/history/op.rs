@@ -35,7 +35,7 @@ pub enum Call {
 
 /// The result of a successful operation.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub enum Answer {
+pub enum Response {
     /// An acknowledgement without a value.
     Done,
     /// The value that was read or dequeued, or [`Value::NIL`] if there was none.
@@ -46,8 +46,8 @@ pub enum Answer {
 
 /// An operation's outcome, as far as its client knows.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub enum End {
-    Ok(Answer),
+pub enum Completion {
+    Ok(Response),
     /// The operation did not take effect, and never will.
     Failed,
     /// The operation is pending: it may take effect at any time after its invocation, or never.
@@ -58,7 +58,7 @@ pub enum End {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Moment {
     /// The index among the history's events. Verdicts depend on this alone.
-    pub place: u32,
+    pub position: u32,
     /// The recorded timestamp in the history's unit, only for display. It may go backward. An event without one
     /// inherits that of the previous event.
     pub time: u64,
@@ -71,7 +71,7 @@ pub struct Op {
     pub process: u32,
     pub key: Key,
     pub call: Call,
-    pub end: End,
+    pub completion: Completion,
     pub invoked: Moment,
     /// `None` if the history has no completion event for this operation.
     pub ended: Option<Moment>,
@@ -82,16 +82,16 @@ pub struct Op {
 impl Op {
     /// The position by which the operation must have taken effect, or [`u32::MAX`] if it got no response.
     pub fn deadline(&self) -> u32 {
-        match (self.end, self.ended) {
-            (End::Ok(_), Some(ended)) => ended.place,
+        match (self.completion, self.ended) {
+            (Completion::Ok(_), Some(ended)) => ended.position,
             _ => u32::MAX,
         }
     }
 
-    pub fn answer(&self) -> Option<Answer> {
-        match self.end {
-            End::Ok(response) => Some(response),
-            End::Failed | End::Unknown => None,
+    pub fn response(&self) -> Option<Response> {
+        match self.completion {
+            Completion::Ok(response) => Some(response),
+            Completion::Failed | Completion::Unknown => None,
         }
     }
 }
@@ -140,7 +140,7 @@ pub struct SearchItem {
     pub process: u32,
     pub call: Call,
     /// `None` if the operation is pending, in which case it may or may not have taken effect.
-    pub response: Option<Answer>,
+    pub response: Option<Response>,
     /// The position of the invocation.
     pub invoked: u32,
     /// The position of the response, or [`u32::MAX`] if the operation is pending.
@@ -153,15 +153,15 @@ impl SearchItem {
 
     /// Returns `None` for a failed operation, because it never took effect.
     pub fn from_op(op_index: u32, op: &Op) -> Option<Self> {
-        if op.end == End::Failed {
+        if op.completion == Completion::Failed {
             return None;
         }
         Some(Self {
             op_index,
             process: op.process,
             call: op.call,
-            response: op.answer(),
-            invoked: op.invoked.place,
+            response: op.response(),
+            invoked: op.invoked.position,
             deadline: op.deadline(),
         })
     }
@@ -173,13 +173,13 @@ impl SearchItem {
 
     /// The value that a read or a dequeue returned.
     pub(crate) fn returned_value(&self) -> Option<Value> {
-        if let Some(Answer::Found(value)) = self.response { Some(value) } else { None }
+        if let Some(Response::Found(value)) = self.response { Some(value) } else { None }
     }
 
     /// The value that a read or a dequeue returned, or that a compare-and-set expected.
     pub(crate) fn observed_value(&self) -> Option<Value> {
         match (self.call, self.response) {
-            (_, Some(Answer::Found(value))) => Some(value),
+            (_, Some(Response::Found(value))) => Some(value),
             (Call::Cas { from, .. }, _) => Some(from),
             _ => None,
         }
@@ -197,8 +197,8 @@ impl SearchItem {
         !matches!(
             (self.call, self.response),
             (Call::Read, _)
-                | (Call::Cas { .. }, Some(Answer::Swapped(false)))
-                | (Call::Dequeue, Some(Answer::Found(Value::NIL)))
+                | (Call::Cas { .. }, Some(Response::Swapped(false)))
+                | (Call::Dequeue, Some(Response::Found(Value::NIL)))
         )
     }
 }

@@ -18,7 +18,7 @@ pub enum Verdict {
     /// The search exceeded a limit before it could decide.
     Unknown(ExceededLimit),
     /// The consistency model is not defined for the operation on this one-based line.
-    NotJudged {
+    Unsupported {
         line: u32,
     },
 }
@@ -27,7 +27,7 @@ pub enum Verdict {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Report {
     /// The data type, as given or inferred.
-    pub kind: ModelKind,
+    pub model: ModelKind,
     /// One entry per requested level, strongest first.
     pub verdicts: Vec<(Level, Verdict)>,
 }
@@ -80,7 +80,7 @@ impl std::error::Error for ModelMismatchError {}
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Options {
     /// The data type. If `None`, it is inferred from the operations.
-    pub kind: Option<ModelKind>,
+    pub model: Option<ModelKind>,
     /// These apply to each search separately: one per key, and one per weaker level.
     pub limits: Limits,
     /// The number of threads that check keys, where 0 means 1. Verdicts don't depend on it.
@@ -91,8 +91,8 @@ pub struct Options {
 ///
 /// # Errors
 /// Fails if the history has an operation that its data type doesn't support.
-pub fn judge(history: &History, levels: &[Level], options: Options) -> Result<Report, ModelMismatchError> {
-    let kind = match options.kind {
+pub fn check_history(history: &History, levels: &[Level], options: Options) -> Result<Report, ModelMismatchError> {
+    let kind = match options.model {
         Some(kind) => match kind.first_unsupported_line(history) {
             Some(line) => return Err(ModelMismatchError { line, kind: Some(kind) }),
             None => kind,
@@ -104,7 +104,7 @@ pub fn judge(history: &History, levels: &[Level], options: Options) -> Result<Re
     levels.sort_unstable();
     levels.dedup();
     let verdicts = levels.into_iter().map(|level| (level, checker.verdict(level))).collect();
-    Ok(Report { kind, verdicts })
+    Ok(Report { model: kind, verdicts })
 }
 
 struct Checker<'h> {
@@ -131,7 +131,7 @@ impl Checker<'_> {
             return check_linearizability(self.history, self.kind, self.options);
         }
         if !matches!(self.kind, ModelKind::Register | ModelKind::Kv) {
-            return Verdict::NotJudged { line: self.history.ops().first().map_or(1, |op| op.line) };
+            return Verdict::Unsupported { line: self.history.ops().first().map_or(1, |op| op.line) };
         }
         if level != Level::Sequential {
             return self.to_verdict(level, weak::check(self.history, level, self.options.limits));
@@ -152,7 +152,7 @@ impl Checker<'_> {
                 Verdict::Fails(Box::new(explain::weak_witness(self.history, level, &violation)))
             }
             weak::Outcome::Unknown(limit) => Verdict::Unknown(limit),
-            weak::Outcome::Unsupported(line) => Verdict::NotJudged { line },
+            weak::Outcome::Unsupported(line) => Verdict::Unsupported { line },
         }
     }
 }

@@ -11,7 +11,7 @@ use super::verdict::Options;
 ///
 /// After each violation, the check continues as if the failing operation were pending. A key's first violation is the
 /// one that a verdict would report for that key.
-pub fn failures(history: &History, kind: ModelKind, options: Options, max_count: usize) -> (Vec<Witness>, bool) {
+pub fn find_violations(history: &History, kind: ModelKind, options: Options, max_count: usize) -> (Vec<Witness>, bool) {
     let has_violation = |key: Key, items: &[SearchItem]| {
         linear::check(history.key_context(key), kind, items, options.limits) == Outcome::NotLinearizable
     };
@@ -26,7 +26,9 @@ pub fn failures(history: &History, kind: ModelKind, options: Options, max_count:
                     continue;
                 }
                 let witness = explain::linearizability_witness(history, kind, &items, options.limits);
-                let Some(failing) = items.iter_mut().find(|item| Some(item.op_index) == witness.last) else { continue };
+                let Some(failing) = items.iter_mut().find(|item| Some(item.op_index) == witness.failing_op) else {
+                    continue;
+                };
                 violations.push((failing.deadline, witness));
                 *failing = failing.to_pending();
             }

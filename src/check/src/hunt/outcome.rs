@@ -2,63 +2,67 @@
 
 use registry::Scenario;
 
-use super::checker::{Broken, Verdict};
-use crate::stop::Stop;
+use super::checker::{BrokenPromise, RunVerdict};
+use crate::stop::EarlyStop;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Outcome {
+pub enum HuntOutcome {
     /// No seed broke a promise.
-    Clean(Tally),
-    Found(Box<Found>),
+    Clean(HuntStats),
+    Found(Box<FailingRun>),
 }
 
 /// A run that broke a promise, before and after shrinking. Everything but `stats` is deterministic.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Found {
+pub struct FailingRun {
     /// The lowest failing seed.
     pub seed: u64,
     /// The scenario with that seed's random faults.
-    pub staged: Scenario,
-    pub broken: Broken,
+    pub original: Scenario,
+    pub broken: BrokenPromise,
     /// The smallest scenario found that breaks the same promise.
     pub shrunk: Scenario,
     /// The failure as it occurs in `shrunk`.
-    pub shrunk_broken: Broken,
-    pub shrink_runs: u32,
+    pub shrunk_broken: BrokenPromise,
+    pub shrink_run_count: u32,
     /// The work done before shrinking. With more threads, more seeds may have been tried.
-    pub tally: Tally,
+    pub stats: HuntStats,
 }
 
 /// Totals over the runs that a hunt has checked.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Tally {
-    pub seeds: u64,
+pub struct HuntStats {
+    pub seed_count: u64,
     pub simulated_us: u64,
-    pub events: u64,
-    pub stopped: Option<Stopped>,
+    pub event_count: u64,
+    pub stopped: Option<StoppedRuns>,
 }
 
-impl Tally {
-    pub(super) fn add(&mut self, seed: u64, verdict: &Verdict) {
-        self.seeds += 1;
-        self.simulated_us += verdict.simulated.0;
-        self.events += u64::from(verdict.events);
+impl HuntStats {
+    pub(super) fn add(&mut self, seed: u64, verdict: &RunVerdict) {
+        self.seed_count += 1;
+        self.simulated_us += verdict.simulated_until.0;
+        self.event_count += u64::from(verdict.event_count);
         let Some(stop) = &verdict.stopped else { return };
-        let stopped = self.stopped.get_or_insert_with(|| Stopped { runs: 0, seed, first: stop.clone() });
-        stopped.runs += 1;
-        if seed < stopped.seed {
-            stopped.seed = seed;
-            stopped.first = stop.clone();
+        let stopped = self.stopped.get_or_insert_with(|| StoppedRuns {
+            run_count: 0,
+            first_seed: seed,
+            first_stop: stop.clone(),
+        });
+        stopped.run_count += 1;
+        if seed < stopped.first_seed {
+            stopped.first_seed = seed;
+            stopped.first_stop = stop.clone();
         }
     }
 }
 
 /// The runs that hit a limit before they were fully checked.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Stopped {
-    pub runs: u64,
+pub struct StoppedRuns {
+    pub run_count: u64,
     /// The lowest seed among them.
-    pub seed: u64,
+    pub first_seed: u64,
     /// The stop of that seed's run.
-    pub first: Stop,
+    pub first_stop: EarlyStop,
 }

@@ -8,7 +8,7 @@ use model::op::POLICY_KEY_PREFIX;
 use model::scenario::{RUN_END_MAX, Scheduled};
 use registry::{Scenario, invariants};
 use serde::{Deserialize, Serialize};
-use sim::{Action, By, Pick, Span, Target, Targets, Time};
+use sim::{Action, Initiator, MessageSelector, Span, Target, Targets, Time};
 
 use super::story::{are_alike, is_client_request};
 use crate::history::Level;
@@ -48,7 +48,7 @@ impl Promise {
 
     fn default_under_load() -> Self {
         let half_succeed =
-            Gauge { since: None, lasting: SpanText(Span::from_secs(2)), at_least: Some(50), at_most: None };
+            Gauge { since: None, duration: SpanText(Span::from_secs(2)), at_least: Some(50), at_most: None };
         Self {
             text: format!("Most requests succeed within {} of the last fault", format_span(DEFAULT_RECOVERY)),
             that: Some(Predicate::Goodput(half_succeed)),
@@ -66,10 +66,10 @@ impl Promise {
         match action.targets() {
             _ if self.on.is_empty() || matches!(action, Action::Request { .. }) => true,
             Targets::Process(target) => is_allowed(target),
-            Targets::Links(None, None) => !action.does_harm(),
+            Targets::Links(None, None) => !action.is_fault(),
             Targets::Links(from, to) => from.into_iter().chain(to).any(is_allowed),
-            Targets::Message(Pick::Fitting { from, to, .. }) => from.iter().chain(to).any(is_allowed),
-            Targets::Message(Pick::Id(_)) => false,
+            Targets::Message(MessageSelector::Matching { from, to, .. }) => from.iter().chain(to).any(is_allowed),
+            Targets::Message(MessageSelector::Id(_)) => false,
             Targets::Sides(sides) => sides.iter().filter(|side| !side.iter().all(is_allowed)).count() <= 1,
         }
     }
@@ -80,7 +80,7 @@ impl Promise {
             .script
             .iter()
             .filter(|scheduled| is_client_request(&scheduled.action) && !changes_setting(lab, scheduled));
-        let has_active_clients = scripted.clone().any(|scheduled| scheduled.by == By::Lesson)
+        let has_active_clients = scripted.clone().any(|scheduled| scheduled.by == Initiator::Lesson)
             || lab.clients.iter().any(|client| client.op_interval.is_some());
         let has_story = !self.requests.is_empty() || (self.has_checks() && has_active_clients);
         (has_story && lab.protocol.fault_search_profile(lab.nodes.len()).workload.is_none())
@@ -188,11 +188,11 @@ pub fn without_readers_faults(scenario: &Scenario) -> Vec<Scheduled> {
                 Action::Heal { .. },
             ) => true,
             // With a server count of 0, any healing action matches a fault that targets a role.
-            (fault, _) => !fault.is_repaired_by(&[], 1) && fault.is_repaired_by(slice::from_ref(scheduled), 0),
+            (fault, _) => !fault.is_healed_by(&[], 1) && fault.is_healed_by(slice::from_ref(scheduled), 0),
         };
-        if scheduled.by == By::Lesson
+        if scheduled.by == Initiator::Lesson
             || matches!(scheduled.action, Action::Request { .. })
-            || (!scheduled.action.does_harm() && script.iter().any(heals))
+            || (!scheduled.action.is_fault() && script.iter().any(heals))
         {
             script.push(scheduled.clone());
         }
@@ -210,6 +210,6 @@ pub(super) fn changes_setting(scenario: &Scenario, scheduled: &Scheduled) -> boo
 pub(super) fn unhealed_faults(scenario: &Scenario, count: usize) -> impl Iterator<Item = usize> {
     let server_count = u8::try_from(scenario.nodes.len()).unwrap_or(u8::MAX);
     (0..count).filter(move |index| {
-        !scenario.script[*index].action.is_repaired_by(&scenario.script[index + 1..count], server_count)
+        !scenario.script[*index].action.is_healed_by(&scenario.script[index + 1..count], server_count)
     })
 }

@@ -1,19 +1,19 @@
 //! The random numbers behind a hunt's schedules.
 
-use sim::draw::scale;
-use sim::{Chance, Purpose, Share, Span, Time};
+use sim::rng::scale;
+use sim::{DrawPurpose, KeyedRng, Share, Span, Time};
 
 /// A sequence of random numbers, determined by a seed and a stream number.
 ///
 /// The order of draws is part of every schedule: changing it changes the run that a seed produces.
 pub(super) struct RngStream {
-    source: Chance,
+    source: KeyedRng,
     stream: u64,
     draw_count: u32,
 }
 
 impl RngStream {
-    pub(super) const fn new(source: Chance, stream: u64) -> Self {
+    pub(super) const fn new(source: KeyedRng, stream: u64) -> Self {
         Self { source, stream, draw_count: 0 }
     }
 
@@ -23,7 +23,7 @@ impl RngStream {
 
     /// Returns a number in `0..bound`, or 0 if that is empty.
     pub(super) fn below(&mut self, bound: u64) -> u64 {
-        let bits = self.source.bits(Purpose::Fault, self.stream, Time::ZERO, self.draw_count);
+        let bits = self.source.bits(DrawPurpose::Fault, self.stream, Time::ZERO, self.draw_count);
         self.draw_count += 1;
         scale(bits, bound)
     }

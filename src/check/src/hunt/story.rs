@@ -4,7 +4,7 @@ use core::mem::discriminant;
 
 use model::Op;
 use model::scenario::Scheduled;
-use sim::{Action, Chance};
+use sim::{Action, KeyedRng};
 
 use super::rng::RngStream;
 
@@ -24,7 +24,7 @@ pub(super) fn are_alike(action: &Action<Op>, other: &Action<Op>) -> bool {
 /// Picks the request for a position in a schedule. Returns `None` if `requests` is empty.
 pub(super) fn pick_request(requests: &[Action<Op>], seed: u64, position: u64) -> Option<Action<Op>> {
     // Count down from the top, because the schedule uses the streams from 0 upwards.
-    let index = RngStream::new(Chance::new(seed), u64::MAX - position).below(requests.len() as u64);
+    let index = RngStream::new(KeyedRng::new(seed), u64::MAX - position).below(requests.len() as u64);
     requests.get(usize::try_from(index).ok()?).cloned()
 }
 

@@ -8,14 +8,14 @@ use crate::history::Level;
 /// Displays as `for 5000 ms since 10000 ms` or `in the last 5000 ms`.
 struct Period {
     since: Option<SpanText>,
-    lasting: SpanText,
+    duration: SpanText,
 }
 
 impl fmt::Display for Period {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self.since {
-            Some(since) => write!(f, "for {} since {}", self.lasting.0, since.0),
-            None => write!(f, "in the last {}", self.lasting.0),
+            Some(since) => write!(f, "for {} since {}", self.duration.0, since.0),
+            None => write!(f, "in the last {}", self.duration.0),
         }
     }
 }
@@ -23,7 +23,7 @@ impl fmt::Display for Period {
 /// Writes the bounds, the quantity and the period: `50 or more requests a second in the last 5000 ms`.
 fn write_gauge(f: &mut fmt::Formatter<'_>, gauge: Gauge, quantity: &str) -> fmt::Result {
     write_bounds(f, gauge.at_least.map(u64::from), gauge.at_most.map(u64::from))?;
-    write!(f, " {quantity} {}", Period { since: gauge.since, lasting: gauge.lasting })
+    write!(f, " {quantity} {}", Period { since: gauge.since, duration: gauge.duration })
 }
 
 impl fmt::Display for Predicate {
@@ -75,7 +75,7 @@ impl fmt::Display for Predicate {
             }
             Self::Oversold(key) => write!(f, "{key} is oversold"),
             Self::Headline(words) => write!(f, "the headline says \"{words}\""),
-            Self::NoCommitFor(lasting) => write!(f, "no commit for {}", lasting.0),
+            Self::NoCommitFor(duration) => write!(f, "no commit for {}", duration.0),
             Self::Answered { since, to, key, at_least, at_most } => {
                 write_bounds(f, at_least.map(u64::from), at_most.map(u64::from))?;
                 let key = key.as_deref().unwrap_or("any key");
@@ -95,9 +95,9 @@ impl fmt::Display for Predicate {
             Self::AcknowledgedAmid { leaders, at_least } => {
                 write!(f, "{at_least} or more operations acknowledged while {leaders} or more nodes lead")
             }
-            Self::Waits { client, lasting } => write!(f, "{client} has waited for {} or longer", lasting.0),
-            Self::LeadersAtOnce { count, lasting } => write!(f, "{count} or more leaders at once for {}", lasting.0),
-            Self::NoLeaderFor(lasting) => write!(f, "no leader for {}", lasting.0),
+            Self::Waits { client, duration } => write!(f, "{client} has waited for {} or longer", duration.0),
+            Self::LeadersAtOnce { count, duration } => write!(f, "{count} or more leaders at once for {}", duration.0),
+            Self::NoLeaderFor(duration) => write!(f, "no leader for {}", duration.0),
             Self::ElectionsAtMost(count) => write!(f, "{count} or fewer epochs with a leader"),
             Self::ElectionsAtLeast(count) => write!(f, "{count} or more epochs with a leader"),
             Self::CrashesAtMost(count) => write!(f, "{count} or fewer crashes"),
@@ -109,7 +109,7 @@ impl fmt::Display for Predicate {
             Self::Goodput(gauge) => write_gauge(f, *gauge, "percent of the requests answered in time"),
             Self::Offered(gauge) => write_gauge(f, *gauge, "requests a second"),
             Self::Extra(gauge) => write_gauge(f, *gauge, "extra calls per hundred requests"),
-            Self::Latency { percentile, since, lasting, at_least, at_most } => {
+            Self::Latency { percentile, since, duration, at_least, at_most } => {
                 write!(f, "{percentile} percent of the requests ended within ")?;
                 match (at_least, at_most) {
                     (Some(min), Some(max)) => write!(f, "{} to {}", min.0, max.0)?,
@@ -117,7 +117,7 @@ impl fmt::Display for Predicate {
                     (None, Some(max)) => write!(f, "{} or less", max.0)?,
                     (None, None) => write!(f, "any time")?,
                 }
-                write!(f, " {}", Period { since: *since, lasting: *lasting })
+                write!(f, " {}", Period { since: *since, duration: *duration })
             }
             Self::Share(gauge) => write_gauge(f, gauge.gauge(), &format!("percent of the calls to {}", gauge.node)),
             Self::Arrivals(gauge) => {
@@ -129,9 +129,9 @@ impl fmt::Display for Predicate {
             Self::Queued(gauge) => {
                 write_gauge(f, gauge.gauge(), &format!("requests waiting at {} at most", gauge.node))
             }
-            Self::Success { lasting, client, at_least, at_most } => {
+            Self::Success { duration, client, at_least, at_most } => {
                 write_bounds(f, at_least.map(u64::from), at_most.map(u64::from))?;
-                write!(f, " percent of the requests in the last {} succeeded", lasting.0)?;
+                write!(f, " percent of the requests in the last {} succeeded", duration.0)?;
                 client.as_ref().map_or(Ok(()), |client| write!(f, " for {client}"))
             }
             Self::Effects { client, at_least } => {
@@ -171,7 +171,7 @@ fn write_joined(f: &mut fmt::Formatter<'_>, inner: &[Predicate], separator: &str
 }
 
 fn write_consistency(f: &mut fmt::Formatter<'_>, model: Level, holds: bool) -> fmt::Result {
-    write!(f, "the clients' history is {}{}", if holds { "" } else { "not " }, model.phrase())
+    write!(f, "the clients' history is {}{}", if holds { "" } else { "not " }, model.adjective())
 }
 
 fn format_min_entries(at_least: u64) -> String {

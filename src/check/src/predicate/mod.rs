@@ -11,7 +11,7 @@ use serde::{Deserialize, Serialize};
 
 use crate::history::Level;
 pub(crate) use display::{describe_row, format_count, format_numbers};
-pub use names::Name;
+pub use names::ReferencedName;
 pub use span_text::SpanText;
 
 /// A statement about a run, evaluated at one point in time. "Now" and "so far" below refer to that time.
@@ -42,13 +42,13 @@ pub enum Predicate {
     Waits {
         client: String,
         #[serde(rename = "for")]
-        lasting: SpanText,
+        duration: SpanText,
     },
     /// There has been an uninterrupted period of this length with `count` or more leaders.
     LeadersAtOnce {
         count: u32,
         #[serde(rename = "for")]
-        lasting: SpanText,
+        duration: SpanText,
     },
     /// There has been an uninterrupted period of this length without a running leader.
     NoLeaderFor(SpanText),
@@ -108,7 +108,7 @@ pub enum Predicate {
     /// if none completed, or if the run hasn't lasted for `duration` yet.
     Success {
         #[serde(rename = "for")]
-        lasting: SpanText,
+        duration: SpanText,
         /// `None` counts all clients.
         client: Option<String>,
         at_least: Option<u8>,
@@ -130,7 +130,7 @@ pub enum Predicate {
         /// The start of the period. If `None`, the period ends now.
         since: Option<SpanText>,
         #[serde(rename = "for")]
-        lasting: SpanText,
+        duration: SpanText,
         at_least: Option<SpanText>,
         at_most: Option<SpanText>,
     },
@@ -202,7 +202,7 @@ pub struct Gauge {
     /// The start of the period. If `None`, the period ends at the time of evaluation.
     pub since: Option<SpanText>,
     #[serde(rename = "for")]
-    pub lasting: SpanText,
+    pub duration: SpanText,
     pub at_least: Option<u32>,
     pub at_most: Option<u32>,
 }
@@ -214,15 +214,15 @@ pub struct NodeGauge {
     pub node: String,
     pub since: Option<SpanText>,
     #[serde(rename = "for")]
-    pub lasting: SpanText,
+    pub duration: SpanText,
     pub at_least: Option<u32>,
     pub at_most: Option<u32>,
 }
 
 impl NodeGauge {
     pub fn gauge(&self) -> Gauge {
-        let Self { since, lasting, at_least, at_most, .. } = *self;
-        Gauge { since, lasting, at_least, at_most }
+        let Self { since, duration, at_least, at_most, .. } = *self;
+        Gauge { since, duration, at_least, at_most }
     }
 }
 
@@ -248,7 +248,7 @@ fn deserialize_nested<'de, D: serde::Deserializer<'de>, T: Deserialize<'de>>(des
     });
     let _guard = DepthGuard;
     if depth > DEPTH_MAX {
-        return Err(serde::de::Error::custom(format!("predicates stand more than {DEPTH_MAX} deep in each other")));
+        return Err(serde::de::Error::custom(format!("predicates are nested more than {DEPTH_MAX} deep")));
     }
     T::deserialize(deserializer)
 }

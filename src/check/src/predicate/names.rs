@@ -3,7 +3,7 @@
 use super::Predicate;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Name<'p> {
+pub enum ReferencedName<'p> {
     Node(&'p str),
     Client(&'p str),
     /// A key in the key-value store.
@@ -16,7 +16,7 @@ pub enum Name<'p> {
 
 impl Predicate {
     /// Returns the names in this predicate and its operands, in field order.
-    pub fn names(&self) -> Vec<Name<'_>> {
+    pub fn referenced_names(&self) -> Vec<ReferencedName<'_>> {
         // The patterns avoid `..`, so that the compiler points here when a field is added.
         match self {
             Self::LeaderIn(on)
@@ -24,32 +24,34 @@ impl Predicate {
             | Self::Unsettled { on, at_least: _ }
             | Self::SettledIs { on, is: _ }
             | Self::SameLog(on)
-            | Self::FaultsOnlyOn(on) => on.iter().map(|node| Name::Node(node)).collect(),
+            | Self::FaultsOnlyOn(on) => on.iter().map(|node| ReferencedName::Node(node)).collect(),
             Self::Epoch { node, is: _ }
             | Self::EpochAtLeast { node, at_least: _ }
             | Self::Plays { node, part: _ }
-            | Self::Log { node, terms: _ } => vec![Name::Node(node)],
-            Self::Shows { node, row, is: _ } => vec![Name::Node(node), Name::Row(row)],
+            | Self::Log { node, terms: _ } => vec![ReferencedName::Node(node)],
+            Self::Shows { node, row, is: _ } => vec![ReferencedName::Node(node), ReferencedName::Row(row)],
             Self::Share(gauge) | Self::Arrivals(gauge) | Self::Utilisation(gauge) | Self::Queued(gauge) => {
-                vec![Name::Node(&gauge.node)]
+                vec![ReferencedName::Node(&gauge.node)]
             }
-            Self::Waits { client, lasting: _ } | Self::Effects { client, at_least: _ } => vec![Name::Client(client)],
-            Self::ReadGave { client, key, value: _ } => vec![Name::Client(client), Name::Key(key)],
-            Self::Success { client, lasting: _, at_least: _, at_most: _ } => {
-                client.iter().map(|client| Name::Client(client)).collect()
+            Self::Waits { client, duration: _ } | Self::Effects { client, at_least: _ } => {
+                vec![ReferencedName::Client(client)]
+            }
+            Self::ReadGave { client, key, value: _ } => vec![ReferencedName::Client(client), ReferencedName::Key(key)],
+            Self::Success { client, duration: _, at_least: _, at_most: _ } => {
+                client.iter().map(|client| ReferencedName::Client(client)).collect()
             }
             Self::Answered { key, since: _, to: _, at_least: _, at_most: _ } => {
-                key.iter().map(|key| Name::Key(key)).collect()
+                key.iter().map(|key| ReferencedName::Key(key)).collect()
             }
-            Self::Oversold(key) => vec![Name::Key(key)],
-            Self::Breaks(promise) => vec![Name::Promise(promise)],
-            Self::Figure { name, at_least: _, at_most: _ } => vec![Name::Figure(name)],
-            Self::All(inner) | Self::Any(inner) => inner.iter().flat_map(Self::names).collect(),
-            Self::Not(inner) => inner.names(),
+            Self::Oversold(key) => vec![ReferencedName::Key(key)],
+            Self::Breaks(promise) => vec![ReferencedName::Promise(promise)],
+            Self::Figure { name, at_least: _, at_most: _ } => vec![ReferencedName::Figure(name)],
+            Self::All(inner) | Self::Any(inner) => inner.iter().flat_map(Self::referenced_names).collect(),
+            Self::Not(inner) => inner.referenced_names(),
             Self::Leaders(_)
             | Self::Acknowledged(_)
             | Self::AcknowledgedAmid { leaders: _, at_least: _ }
-            | Self::LeadersAtOnce { count: _, lasting: _ }
+            | Self::LeadersAtOnce { count: _, duration: _ }
             | Self::NoLeaderFor(_)
             | Self::ElectionsAtMost(_)
             | Self::ElectionsAtLeast(_)
@@ -62,7 +64,7 @@ impl Predicate {
             | Self::Goodput(_)
             | Self::Offered(_)
             | Self::Extra(_)
-            | Self::Latency { percentile: _, since: _, lasting: _, at_least: _, at_most: _ }
+            | Self::Latency { percentile: _, since: _, duration: _, at_least: _, at_most: _ }
             | Self::MajorityLinked(_)
             | Self::SkewAtMost(_)
             | Self::Took { percent: _, since: _, of: _, at_least: _, at_most: _ }

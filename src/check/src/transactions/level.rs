@@ -21,7 +21,7 @@ impl Level {
         [Self::ReadCommitted, Self::SnapshotIsolation, Self::Serializable, Self::StrictSerializable];
 
     /// The name on the command line and in JSON.
-    pub fn word(self) -> &'static str {
+    pub fn name(self) -> &'static str {
         match self {
             Self::ReadCommitted => "read-committed",
             Self::SnapshotIsolation => "snapshot-isolation",

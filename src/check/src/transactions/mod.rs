@@ -26,5 +26,5 @@ pub use error::{InitialValueError, RecordError, RecordErrorKind};
 pub use history::{History, KeyKind, OpId, Outcome, Transaction};
 pub use level::Level;
 pub use record::{Event, MicroOp, Recorder};
-pub use verdict::{Report, Verdict, judge};
-pub use words::{Words, name};
+pub use verdict::{Report, Verdict, check_transactions};
+pub use words::{Describer, transaction_name};

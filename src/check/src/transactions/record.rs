@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, VecDeque};
 
 use super::error::{InitialValueError, RecordError, RecordErrorKind};
 use super::history::{Action, History, Key, KeyKind, Op, OpId, Outcome, Transaction, Value, Write};
-use crate::history::{Datum, Kind};
+use crate::history::{Datum, EventType};
 
 /// Builds a [`History`] one event at a time.
 #[derive(Clone, Debug, Default)]
@@ -32,7 +32,7 @@ const UNNAMED: &str = "no process";
 pub struct Event {
     /// Without a process, a completion belongs to the earliest open transaction with the same operations.
     pub process: Option<String>,
-    pub kind: Kind,
+    pub kind: EventType,
     /// A completion may omit these, unless it has to report the results of reads.
     pub micro_ops: Option<Vec<MicroOp>>,
 }
@@ -110,7 +110,7 @@ impl Recorder {
         });
         let micro_ops = event.micro_ops.as_deref();
         let index = match (event.kind, is_named) {
-            (Kind::Invoke, _) => return self.invoke(line, process, is_named, micro_ops),
+            (EventType::Invoke, _) => return self.invoke(line, process, is_named, micro_ops),
             (_, true) => self.open.remove(&process),
             (_, false) => self.take_unnamed(micro_ops)?,
         };
@@ -119,13 +119,13 @@ impl Recorder {
             None => self.begin(line, process, micro_ops.ok_or(RecordErrorKind::MissingOperations)?)?,
         };
         self.history.transactions[index].end_line = line;
-        if is_named && event.kind != Kind::Info {
+        if is_named && event.kind != EventType::Info {
             self.last_completion.insert(process, self.event_count);
         }
         match event.kind {
-            Kind::Ok => self.commit(line, index, event.micro_ops)?,
-            Kind::Fail => self.history.transactions[index].outcome = Outcome::Failed,
-            Kind::Invoke | Kind::Info => {}
+            EventType::Ok => self.commit(line, index, event.micro_ops)?,
+            EventType::Fail => self.history.transactions[index].outcome = Outcome::Failed,
+            EventType::Invoke | EventType::Info => {}
         }
         Ok(())
     }

@@ -12,7 +12,7 @@ use crate::history::{ExceededLimit, Limits};
 
 /// Checks a history at the three levels that ignore real time, and at strict serializability if that is `requested`.
 /// The limits apply to each of at most three searches for an order of the writes.
-pub fn judge(history: &History, requested: Level, limits: Limits) -> Report {
+pub fn check_transactions(history: &History, requested: Level, limits: Limits) -> Report {
     let mut findings = Findings::default();
     let reads = reads::trace(history, &mut findings);
     let mut dependencies = Dependencies::infer(history, &reads, &mut findings);
@@ -82,14 +82,14 @@ impl Report {
     /// Panics if `level` was not checked.
     pub fn verdict(&self, level: Level) -> Verdict {
         assert!(level <= self.strongest, "{} was not checked", level.noun());
-        if self.against(level).next().is_some() {
+        if self.anomalies_ruling_out(level).next().is_some() {
             return Verdict::Fails;
         }
         let undecided = self.undecided.iter().find(|(undecided, _)| *undecided == level);
         undecided.map_or(Verdict::Holds, |&(_, limit)| Verdict::Unknown(limit))
     }
 
-    pub fn against(&self, level: Level) -> impl Iterator<Item = &Anomaly> {
+    pub fn anomalies_ruling_out(&self, level: Level) -> impl Iterator<Item = &Anomaly> {
         self.anomalies.iter().filter(move |anomaly| anomaly.kind.rules_out() <= level)
     }
 }

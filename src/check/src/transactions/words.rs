@@ -13,18 +13,18 @@ const OPS_MAX: usize = 8;
 
 /// Puts the evidence from one history into words.
 #[derive(Clone, Copy, Debug)]
-pub struct Words<'h>(pub &'h History);
+pub struct Describer<'h>(pub &'h History);
 
 /// Returns a transaction's display name. `T1` is the first to begin.
-pub fn name(transaction: usize) -> String {
+pub fn transaction_name(transaction: usize) -> String {
     format!("T{}", transaction + 1)
 }
 
 fn owner_name(op_id: OpId) -> String {
-    name(op_id.transaction)
+    transaction_name(op_id.transaction)
 }
 
-impl Words<'_> {
+impl Describer<'_> {
     /// Lists a transaction's operations: `read x = 1, write y = 2`.
     pub fn operations(self, transaction: usize) -> String {
         let recorded = &self.0.transactions[transaction];

@@ -1,6 +1,6 @@
 //! A reference checker for linearizability that tries every order. It shares no logic with the real one.
 
-use check::history::{Answer, Call, Datum, End, History, Key, Op, Value};
+use check::history::{Call, Completion, Datum, History, Key, Op, Response, Value};
 
 #[derive(Clone, Debug, PartialEq, Eq, Default)]
 pub(crate) struct KeyState {
@@ -14,10 +14,10 @@ impl KeyState {
     pub(crate) fn apply(&self, history: &History, op: &Op) -> Option<Self> {
         let mut state = self.clone();
         let datum = |value: Value| Some(history.value(value).clone()).filter(|datum| *datum != Datum::Nil);
-        let response = op.answer();
+        let response = op.response();
         let is_valid = match op.call {
             Call::Read => {
-                response.is_none_or(|response| matches!(response, Answer::Found(value) if datum(value) == self.value))
+                response.is_none_or(|response| matches!(response, Response::Found(value) if datum(value) == self.value))
             }
             Call::Write(value) => {
                 state.value = datum(value);
@@ -28,7 +28,7 @@ impl KeyState {
                 if swaps {
                     state.value = datum(to);
                 }
-                response.is_none_or(|response| response == Answer::Swapped(swaps))
+                response.is_none_or(|response| response == Response::Swapped(swaps))
             }
             Call::Append(value) => {
                 let text = |datum: Option<&Datum>| match datum {
@@ -59,7 +59,7 @@ impl KeyState {
             }
             Call::Dequeue => {
                 let first = if state.queue.is_empty() { Value::NIL } else { state.queue.remove(0) };
-                response.is_none_or(|response| response == Answer::Found(first))
+                response.is_none_or(|response| response == Response::Found(first))
             }
         };
         is_valid.then_some(state)
@@ -67,7 +67,8 @@ impl KeyState {
 }
 
 pub(crate) fn is_linearizable(history: &History, key: Key) -> bool {
-    let ops: Vec<&Op> = history.ops().iter().filter(|op| op.key == key && op.end != End::Failed).collect();
+    let ops: Vec<&Op> =
+        history.ops().iter().filter(|op| op.key == key && op.completion != Completion::Failed).collect();
     can_extend(history, &ops, &mut vec![false; ops.len()], &KeyState::default())
 }
 
@@ -77,7 +78,7 @@ fn can_extend(history: &History, ops: &[&Op], used: &mut [bool], state: &KeyStat
         return true;
     }
     for index in 0..ops.len() {
-        let must_come_first = |(other, &used): (&&Op, &bool)| !used && other.deadline() < ops[index].invoked.place;
+        let must_come_first = |(other, &used): (&&Op, &bool)| !used && other.deadline() < ops[index].invoked.position;
         if used[index] || ops.iter().zip(&*used).any(must_come_first) {
             continue;
         }
@@ -99,13 +100,13 @@ pub(crate) fn verify_linearization(history: &History, key: Key, order: &[u32]) -
         let op = &ops[op as usize];
         state = state.apply(history, op).ok_or_else(|| format!("{op:?} is impossible in {state:?}"))?;
         if let Some(&later) =
-            order[index + 1..].iter().find(|&&later| ops[later as usize].deadline() < op.invoked.place)
+            order[index + 1..].iter().find(|&&later| ops[later as usize].deadline() < op.invoked.position)
         {
             return Err(format!("{op:?} must not precede {:?}", ops[later as usize]));
         }
     }
     let is_missing = |&(op, index): &(&Op, u32)| {
-        op.key == key && op.deadline() < u32::MAX && op.end != End::Failed && !order.contains(&index)
+        op.key == key && op.deadline() < u32::MAX && op.completion != Completion::Failed && !order.contains(&index)
     };
     match ops.iter().zip(0..).find(is_missing) {
         Some((op, _)) => Err(format!("{op:?} is missing")),

@@ -1,19 +1,19 @@
 //! A reference checker for the weaker levels, which applies the definitions in [`Level`] by trying every order.
 
-use check::history::{Answer, Call, End, History, Level, Op, Value};
+use check::history::{Call, Completion, History, Level, Op, Response, Value};
 
 use crate::brute_force::KeyState;
 
 /// Checks sequential consistency or a weaker level.
 pub(crate) fn satisfies(history: &History, level: Level) -> bool {
-    let ops: Vec<&Op> = history.ops().iter().filter(|op| op.end != End::Failed).collect();
-    let completed: Vec<&Op> = ops.iter().filter(|op| op.answer().is_some()).copied().collect();
-    let pending: Vec<&Op> = ops.iter().filter(|op| op.answer().is_none() && op.call != Call::Read).copied().collect();
+    let ops: Vec<&Op> = history.ops().iter().filter(|op| op.completion != Completion::Failed).collect();
+    let completed: Vec<&Op> = ops.iter().filter(|op| op.response().is_some()).copied().collect();
+    let pending: Vec<&Op> = ops.iter().filter(|op| op.response().is_none() && op.call != Call::Read).copied().collect();
     // Try every subset of the pending operations as those that took effect.
     (0..1_u32 << pending.len()).any(|chosen| {
         let applied = pending.iter().zip(0..).filter(|(_, index)| chosen >> index & 1 == 1).map(|(op, _)| *op);
         let mut ops: Vec<&Op> = completed.iter().copied().chain(applied).collect();
-        ops.sort_by_key(|op| op.invoked.place);
+        ops.sort_by_key(|op| op.invoked.position);
         match level {
             Level::Sequential => is_sequential(history, &ops),
             Level::Causal | Level::WritesFollowReads => has_valid_sources(&ops, &mut Vec::new(), level),
@@ -31,13 +31,13 @@ fn processes(ops: &[&Op]) -> impl Iterator<Item = u32> {
 }
 
 fn is_read(op: &Op) -> bool {
-    matches!(op.answer(), Some(Answer::Found(_) | Answer::Swapped(_)))
+    matches!(op.response(), Some(Response::Found(_) | Response::Swapped(_)))
 }
 
 fn written_value(op: &Op) -> Option<Value> {
-    match (op.call, op.answer()) {
+    match (op.call, op.response()) {
         (Call::Write(value), _) => Some(value),
-        (Call::Cas { .. }, Some(Answer::Swapped(false))) => None,
+        (Call::Cas { .. }, Some(Response::Swapped(false))) => None,
         (Call::Cas { to, .. }, _) => Some(to),
         _ => None,
     }
@@ -45,15 +45,15 @@ fn written_value(op: &Op) -> Option<Value> {
 
 /// Whether the response is correct for a register that holds `stored`.
 fn matches_stored(op: &Op, stored: Value) -> bool {
-    match (op.call, op.answer()) {
-        (Call::Read, Some(Answer::Found(value))) => value == stored,
-        (Call::Cas { from, .. }, Some(Answer::Swapped(swapped))) => (from == stored) == swapped,
+    match (op.call, op.response()) {
+        (Call::Read, Some(Response::Found(value))) => value == stored,
+        (Call::Cas { from, .. }, Some(Response::Swapped(swapped))) => (from == stored) == swapped,
         _ => true,
     }
 }
 
 fn is_sequential(history: &History, ops: &[&Op]) -> bool {
-    let states = vec![KeyState::default(); history.keys() as usize];
+    let states = vec![KeyState::default(); history.key_count() as usize];
     can_interleave(history, ops, &mut vec![false; ops.len()], &states)
 }
 

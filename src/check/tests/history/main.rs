@@ -2,14 +2,16 @@
 
 mod brute_force;
 mod brute_force_weak;
-mod chance;
+mod generator;
 mod property;
 mod transactions;
 
-use chance::{Chance, Shape, random};
 use check::history::linear::{self, Order, Outcome};
 use check::history::model::search_items;
-use check::history::{ExceededLimit, Function, History, Key, Level, Limits, ModelKind, Op, Options, Verdict, judge};
+use check::history::{
+    ExceededLimit, Function, History, Key, Level, Limits, ModelKind, Op, Options, Verdict, check_history,
+};
+use generator::{HistoryShape, Rng, generate_history};
 
 use Function::{Acquire, Append, Cas, Dequeue, Enqueue, Read, Release, Write};
 
@@ -18,20 +20,20 @@ fn assert_matches_brute_force(kind: ModelKind, functions: &[Function], seed_coun
     let mut valid_count = 0;
     let mut invalid_count = 0;
     for seed in 0..seed_count {
-        let mut rng = Chance(seed ^ 0xC0FFEE);
-        let shape = Shape {
-            ops: 1 + rng.below(8),
-            clients: 1 + rng.below(4),
-            keys: 1,
-            values: rng.below(4),
-            unknown: *rng.pick(&[0, 0, 20, 60]),
-            asks: functions.to_vec(),
-            lies: *rng.pick(&[0, 20, 50]),
+        let mut rng = Rng(seed ^ 0xC0FFEE);
+        let shape = HistoryShape {
+            op_count: 1 + rng.below(8),
+            client_count: 1 + rng.below(4),
+            key_count: 1,
+            value_count: rng.below(4),
+            unknown_percent: *rng.pick(&[0, 0, 20, 60]),
+            functions: functions.to_vec(),
+            falsified_percent: *rng.pick(&[0, 20, 50]),
         };
-        let history = random(&mut rng, &shape);
+        let history = generate_history(&mut rng, &shape);
         let expected = brute_force::is_linearizable(&history, Key(0));
-        let report =
-            judge(&history, &[Level::Linearizable], options_for(kind)).expect("the model supports every operation");
+        let report = check_history(&history, &[Level::Linearizable], options_for(kind))
+            .expect("the model supports every operation");
         match report.verdict(Level::Linearizable).expect("the level was requested") {
             Verdict::Holds => assert!(expected, "seed {seed} was wrongly accepted:\n{}", format_history(&history)),
             Verdict::Fails(_) => assert!(!expected, "seed {seed} was wrongly rejected:\n{}", format_history(&history)),
@@ -64,20 +66,20 @@ fn assert_matches_brute_force(kind: ModelKind, functions: &[Function], seed_coun
 }
 
 fn options_for(kind: ModelKind) -> Options {
-    Options { kind: Some(kind), ..Options::default() }
+    Options { model: Some(kind), ..Options::default() }
 }
 
 /// Lists the operations and the value table, for assertion messages.
 fn format_history(history: &History) -> String {
     let line = |op: &Op| {
-        let ended = op.ended.map_or(0, |ended| ended.place);
+        let ended = op.ended.map_or(0, |ended| ended.position);
         format!(
             "{}..{ended} {} {:?} {:?} {:?}\n",
-            op.invoked.place,
+            op.invoked.position,
             history.processes()[op.process as usize],
             op.key,
             op.call,
-            op.end
+            op.completion
         )
     };
     let values = history.values().iter().zip(0..).map(|(value, index): (_, u32)| format!("{index}: {value}\n"));
@@ -118,18 +120,18 @@ fn the_history_of_a_correct_server_is_linearizable() {
     ];
     for (kind, functions) in cases {
         for seed in 0..4_000 {
-            let mut rng = Chance(seed ^ 0xB0A7);
-            let shape = Shape {
-                ops: 6 + rng.below(30),
-                clients: 2 + rng.below(6),
-                keys: 1,
-                values: rng.below(4),
-                unknown: *rng.pick(&[0, 0, 10]),
-                asks: functions.to_vec(),
-                lies: 0,
+            let mut rng = Rng(seed ^ 0xB0A7);
+            let shape = HistoryShape {
+                op_count: 6 + rng.below(30),
+                client_count: 2 + rng.below(6),
+                key_count: 1,
+                value_count: rng.below(4),
+                unknown_percent: *rng.pick(&[0, 0, 10]),
+                functions: functions.to_vec(),
+                falsified_percent: 0,
             };
-            let history = random(&mut rng, &shape);
-            let report = judge(&history, &[Level::Linearizable], options_for(kind)).unwrap();
+            let history = generate_history(&mut rng, &shape);
+            let report = check_history(&history, &[Level::Linearizable], options_for(kind)).unwrap();
             assert_eq!(report.verdicts[0].1, Verdict::Holds, "seed {seed}:\n{}", format_history(&history));
         }
     }
@@ -138,17 +140,18 @@ fn the_history_of_a_correct_server_is_linearizable() {
 #[test]
 fn the_verdict_does_not_depend_on_the_number_of_threads() {
     for seed in 0..300 {
-        let shape = Shape {
-            ops: 200,
-            clients: 6,
-            keys: 12,
-            values: 4,
-            unknown: 3,
-            asks: vec![Read, Read, Write, Cas],
-            lies: 1,
+        let shape = HistoryShape {
+            op_count: 200,
+            client_count: 6,
+            key_count: 12,
+            value_count: 4,
+            unknown_percent: 3,
+            functions: vec![Read, Read, Write, Cas],
+            falsified_percent: 1,
         };
-        let history = random(&mut Chance(seed), &shape);
-        let check_with = |threads| judge(&history, &[Level::Linearizable], Options { threads, ..Options::default() });
+        let history = generate_history(&mut Rng(seed), &shape);
+        let check_with =
+            |threads| check_history(&history, &[Level::Linearizable], Options { threads, ..Options::default() });
         assert_eq!(check_with(1), check_with(5), "seed {seed}");
     }
 }
@@ -157,20 +160,20 @@ fn the_verdict_does_not_depend_on_the_number_of_threads() {
 fn a_counterexample_is_small_and_fails_by_itself() {
     let mut sizes = Vec::new();
     for seed in 0..2_000 {
-        let mut rng = Chance(seed ^ 0x51DE);
-        let shape = Shape {
-            ops: 60,
-            clients: 4,
-            keys: 1,
-            values: rng.below(6),
-            unknown: 5,
-            asks: vec![Read, Read, Write],
-            lies: 4,
+        let mut rng = Rng(seed ^ 0x51DE);
+        let shape = HistoryShape {
+            op_count: 60,
+            client_count: 4,
+            key_count: 1,
+            value_count: rng.below(6),
+            unknown_percent: 5,
+            functions: vec![Read, Read, Write],
+            falsified_percent: 4,
         };
-        let history = random(&mut rng, &shape);
-        let report = judge(&history, &[Level::Linearizable], options_for(ModelKind::Register)).unwrap();
+        let history = generate_history(&mut rng, &shape);
+        let report = check_history(&history, &[Level::Linearizable], options_for(ModelKind::Register)).unwrap();
         let Verdict::Fails(witness) = &report.verdicts[0].1 else { continue };
-        let counterexample = search_items(&history, &witness.core);
+        let counterexample = search_items(&history, &witness.counterexample);
         let outcome = linear::check(history.values(), ModelKind::Register, &counterexample, Limits::default());
         assert_eq!(
             outcome,
@@ -200,11 +203,19 @@ fn long_histories_of_every_data_type_have_small_counterexamples() {
     for (kind, functions, values) in cases {
         let mut sizes = Vec::new();
         for seed in 0..12 {
-            let shape = Shape { ops: 600, clients: 4, keys: 1, values, unknown: 0, asks: functions.to_vec(), lies: 1 };
-            let history = random(&mut Chance(seed), &shape);
-            let report = judge(&history, &[Level::Linearizable], options_for(kind)).unwrap();
+            let shape = HistoryShape {
+                op_count: 600,
+                client_count: 4,
+                key_count: 1,
+                value_count: values,
+                unknown_percent: 0,
+                functions: functions.to_vec(),
+                falsified_percent: 1,
+            };
+            let history = generate_history(&mut Rng(seed), &shape);
+            let report = check_history(&history, &[Level::Linearizable], options_for(kind)).unwrap();
             let Verdict::Fails(witness) = &report.verdicts[0].1 else { continue };
-            let counterexample = search_items(&history, &witness.core);
+            let counterexample = search_items(&history, &witness.counterexample);
             let outcome = linear::check(history.values(), kind, &counterexample, Limits::default());
             assert_eq!(outcome, Outcome::NotLinearizable, "{kind}, seed {seed}: {}", witness.sentence);
             sizes.push(counterexample.len());
@@ -221,20 +232,20 @@ fn long_histories_of_every_data_type_have_small_counterexamples() {
 fn assert_all_levels_match_brute_force(functions: &[Function], values: &[u64], seed_count: u64) {
     let mut tally = [[0_u64; 2]; 8];
     for seed in 0..seed_count {
-        let mut rng = Chance(seed ^ 0xFACADE);
-        let shape = Shape {
-            ops: 1 + rng.below(6),
-            clients: 1 + rng.below(3),
-            keys: 1 + rng.below(2),
-            values: *rng.pick(values),
-            unknown: *rng.pick(&[0, 0, 20]),
-            asks: functions.to_vec(),
-            lies: *rng.pick(&[0, 30, 60]),
+        let mut rng = Rng(seed ^ 0xFACADE);
+        let shape = HistoryShape {
+            op_count: 1 + rng.below(6),
+            client_count: 1 + rng.below(3),
+            key_count: 1 + rng.below(2),
+            value_count: *rng.pick(values),
+            unknown_percent: *rng.pick(&[0, 0, 20]),
+            functions: functions.to_vec(),
+            falsified_percent: *rng.pick(&[0, 30, 60]),
         };
-        let history = random(&mut rng, &shape);
+        let history = generate_history(&mut rng, &shape);
         let mut satisfied: Vec<Level> = Vec::new();
         for level in Level::ALL {
-            let report = judge(&history, &[level], options_for(ModelKind::Register))
+            let report = check_history(&history, &[level], options_for(ModelKind::Register))
                 .expect("the model supports every operation");
             let holds = match report.verdict(level).expect("the level was requested") {
                 Verdict::Holds => true,
@@ -242,7 +253,9 @@ fn assert_all_levels_match_brute_force(functions: &[Function], values: &[u64], s
                 other => panic!("seed {seed}: {level}: {other:?}"),
             };
             let expected = match level {
-                Level::Linearizable => (0..history.keys()).all(|key| brute_force::is_linearizable(&history, Key(key))),
+                Level::Linearizable => {
+                    (0..history.key_count()).all(|key| brute_force::is_linearizable(&history, Key(key)))
+                }
                 _ => brute_force_weak::satisfies(&history, level),
             };
             assert_eq!(holds, expected, "seed {seed}, {level}:\n{}", format_history(&history));
@@ -272,11 +285,19 @@ fn weaker_levels_match_brute_force_with_compare_and_set() {
 
 #[test]
 fn a_weaker_level_reports_the_configured_step_limit_whichever_process_exceeds_it() {
-    let shape = Shape { ops: 60, clients: 4, keys: 1, values: 0, unknown: 0, asks: vec![Read, Write], lies: 0 };
-    let history = random(&mut Chance(1), &shape);
+    let shape = HistoryShape {
+        op_count: 60,
+        client_count: 4,
+        key_count: 1,
+        value_count: 0,
+        unknown_percent: 0,
+        functions: vec![Read, Write],
+        falsified_percent: 0,
+    };
+    let history = generate_history(&mut Rng(1), &shape);
     for steps in 0.. {
         let options = Options { limits: Limits { steps, ..Limits::default() }, ..Options::default() };
-        let report = judge(&history, &[Level::Pram], options).unwrap();
+        let report = check_history(&history, &[Level::Pram], options).unwrap();
         let verdict = report.verdict(Level::Pram).unwrap();
         if *verdict == Verdict::Holds {
             assert!(steps > 10, "the history is too easy to exceed a limit");

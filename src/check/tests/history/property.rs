@@ -3,7 +3,9 @@
 //! The operations take effect in order, at evenly spaced linearization points. Each is invoked some time before its
 //! point and returns some time after it, so it overlaps with other clients' operations.
 
-use check::history::{Datum, Event, Function, History, Key, Kind, Level, ModelKind, Recorder, Verdict, judge};
+use check::history::{
+    Datum, Event, EventType, Function, History, Key, Level, ModelKind, Recorder, Verdict, check_history,
+};
 use proptest::collection::vec;
 use proptest::prelude::*;
 use proptest::sample::select;
@@ -37,7 +39,7 @@ fn plans(max_len: usize) -> impl Strategy<Value = Vec<PlannedOp>> {
     vec(op, 1..max_len)
 }
 
-fn event(process: &str, kind: Kind, function: Function, value: Datum) -> Event {
+fn event(process: &str, kind: EventType, function: Function, value: Datum) -> Event {
     Event { process: process.to_owned(), kind, function, key: Datum::Text("x".into()), value, time: None }
 }
 
@@ -74,9 +76,9 @@ fn execute(plan: &[PlannedOp]) -> Vec<Event> {
             _ => (Datum::Nil, stored.clone()),
         };
         let process = format!("C{}", processes[op.client]);
-        timed_events.push((invoked_at, event(&process, Kind::Invoke, op.function, argument)));
+        timed_events.push((invoked_at, event(&process, EventType::Invoke, op.function, argument)));
         if op.has_response {
-            timed_events.push((returned_at, event(&process, Kind::Ok, op.function, result)));
+            timed_events.push((returned_at, event(&process, EventType::Ok, op.function, result)));
         } else {
             processes[op.client] = next_process;
             next_process += 1;
@@ -89,13 +91,13 @@ fn execute(plan: &[PlannedOp]) -> Vec<Event> {
 fn record(events: &[Event]) -> History {
     let mut recorder = Recorder::new();
     for (event, line) in events.iter().zip(1..) {
-        recorder.take(line, event.clone()).expect("a client does one thing at a time");
+        recorder.record(line, event.clone()).expect("a client does one thing at a time");
     }
     recorder.finish()
 }
 
 fn is_linearizable(history: &History) -> bool {
-    let report = judge(history, &[Level::Linearizable], options_for(ModelKind::Register))
+    let report = check_history(history, &[Level::Linearizable], options_for(ModelKind::Register))
         .expect("the model supports every operation");
     match report.verdict(Level::Linearizable).expect("the level was requested") {
         Verdict::Holds => true,
@@ -116,10 +118,10 @@ fn record_with_nil_and_zero_swapped(events: &[Event]) -> History {
     }
     let mut recorder = Recorder::new();
     for (event, line) in events.iter().zip(1..) {
-        let has_value = event.kind == Kind::Invoke || event.function == Function::Read;
+        let has_value = event.kind == EventType::Invoke || event.function == Function::Read;
         let value = if has_value { swap(&event.value) } else { Datum::Nil };
         let value = if matches!(event.value, Datum::Bool(_)) { event.value.clone() } else { value };
-        recorder.take(line, Event { value, ..event.clone() }).expect("a client does one thing at a time");
+        recorder.record(line, Event { value, ..event.clone() }).expect("a client does one thing at a time");
     }
     recorder.set_initial_value(None, &Datum::Int(0)).expect("a register can hold 0");
     recorder.finish()
@@ -127,8 +129,8 @@ fn record_with_nil_and_zero_swapped(events: &[Event]) -> History {
 
 /// Returns whether each level holds.
 fn verdicts(history: &History) -> Vec<bool> {
-    let report =
-        judge(history, &Level::ALL, options_for(ModelKind::Register)).expect("the model supports every operation");
+    let report = check_history(history, &Level::ALL, options_for(ModelKind::Register))
+        .expect("the model supports every operation");
     report.verdicts.iter().map(|(_, verdict)| *verdict == Verdict::Holds).collect()
 }
 
@@ -145,15 +147,15 @@ fn a_pending_write_may_hide_another_without_changing_the_state() {
     let number = Datum::Int;
     let swap = || Datum::List(vec![number(3), number(1)]);
     let history = record(&[
-        event("a", Kind::Invoke, Function::Write, number(3)),
-        event("a", Kind::Ok, Function::Write, number(3)),
-        event("b", Kind::Invoke, Function::Write, number(0)),
-        event("c", Kind::Invoke, Function::Write, number(3)),
-        event("d", Kind::Invoke, Function::Cas, swap()),
-        event("d", Kind::Ok, Function::Cas, Datum::Bool(true)),
-        event("b", Kind::Ok, Function::Write, number(0)),
-        event("a", Kind::Invoke, Function::Read, Datum::Nil),
-        event("a", Kind::Ok, Function::Read, number(1)),
+        event("a", EventType::Invoke, Function::Write, number(3)),
+        event("a", EventType::Ok, Function::Write, number(3)),
+        event("b", EventType::Invoke, Function::Write, number(0)),
+        event("c", EventType::Invoke, Function::Write, number(3)),
+        event("d", EventType::Invoke, Function::Cas, swap()),
+        event("d", EventType::Ok, Function::Cas, Datum::Bool(true)),
+        event("b", EventType::Ok, Function::Write, number(0)),
+        event("a", EventType::Invoke, Function::Read, Datum::Nil),
+        event("a", EventType::Ok, Function::Read, number(1)),
     ]);
     assert!(brute_force::is_linearizable(&history, Key(0)));
     assert!(is_linearizable(&history));
@@ -162,10 +164,10 @@ fn a_pending_write_may_hide_another_without_changing_the_state() {
 #[test]
 fn a_witness_never_refers_to_the_write_of_the_initial_value() {
     let history = record_with_nil_and_zero_swapped(&[
-        event("a", Kind::Invoke, Function::Read, Datum::Nil),
-        event("a", Kind::Ok, Function::Read, Datum::Int(7)),
+        event("a", EventType::Invoke, Function::Read, Datum::Nil),
+        event("a", EventType::Ok, Function::Read, Datum::Int(7)),
     ]);
-    let report = judge(&history, &[Level::Linearizable], options_for(ModelKind::Register)).unwrap();
+    let report = check_history(&history, &[Level::Linearizable], options_for(ModelKind::Register)).unwrap();
     let Some(Verdict::Fails(witness)) = report.verdict(Level::Linearizable) else { panic!("{report:?}") };
     assert!(witness.longest_prefix.is_empty());
     assert_eq!(witness.stuck, None);
@@ -187,7 +189,7 @@ proptest! {
         new_value in 0..5_i64,
     ) {
         let mut events = execute(&plan);
-        let responses: Vec<usize> = (0..events.len()).filter(|&index| events[index].kind == Kind::Ok).collect();
+        let responses: Vec<usize> = (0..events.len()).filter(|&index| events[index].kind == EventType::Ok).collect();
         if responses.is_empty() {
             return Ok(());
         }
@@ -209,7 +211,7 @@ proptest! {
         new_value in 0..5_i64,
     ) {
         let mut events = execute(&plan);
-        let is_read_response = |event: &Event| event.kind == Kind::Ok && event.function == Function::Read;
+        let is_read_response = |event: &Event| event.kind == EventType::Ok && event.function == Function::Read;
         let reads: Vec<usize> = (0..events.len()).filter(|&index| is_read_response(&events[index])).collect();
         if !reads.is_empty() {
             events[reads[choice.index(reads.len())]].value = Datum::Int(new_value);

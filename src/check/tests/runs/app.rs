@@ -1,6 +1,6 @@
 //! Hunts in a web application. Every broken rule is caught, and the correct application survives.
 
-use check::hunt::{Judge, Kind, Mix, Options, stage};
+use check::hunt::{FaultKind, FaultMix, HuntOptions, RunChecker, with_random_faults};
 use model::op::OpKind;
 use model::scenario::ClientConfig;
 use model::testing::{self, writer};
@@ -40,9 +40,9 @@ const CASES: [Case; 7] = [
     (|rules| rules.no_pool_limit = true, "Pool limit", 1),
 ];
 
-fn options(promise: Option<&str>) -> Options {
-    let checker = Judge { promise: promise.map(str::to_owned), ..Judge::default() };
-    Options { judge: checker, seeds: 0..100, faults: 60, until: Time(20_000_000), jobs: 2, ..Options::default() }
+fn options(promise: Option<&str>) -> HuntOptions {
+    let checker = RunChecker { only_promise: promise.map(str::to_owned), ..RunChecker::default() };
+    HuntOptions { checker, seeds: 0..100, faults_max: 60, until: Time(20_000_000), jobs: 2, ..HuntOptions::default() }
 }
 
 #[test]
@@ -56,7 +56,7 @@ fn each_broken_rule_breaks_its_promise() {
         };
         println!("{promise}: seed {}, {} actions", failure.seed, failure.shrunk.script.len());
         assert_eq!(failure.shrunk_broken.promise, promise);
-        let replayed = Judge::default().judge(&failure.shrunk).expect("the shrunk scenario is valid").broken;
+        let replayed = RunChecker::default().check(&failure.shrunk).expect("the shrunk scenario is valid").broken;
         assert!(replayed.is_some(), "{promise}: the shrunk scenario should still fail");
     }
 }
@@ -72,10 +72,14 @@ fn retries_without_idempotency_keys_break_only_at_most_once() {
 
 #[test]
 fn the_correct_application_keeps_its_promises_and_recovers() {
-    let checker = Judge { live: Some(Span::from_secs(5)), ..Judge::default() };
+    let checker = RunChecker { recovery_time: Some(Span::from_secs(5)), ..RunChecker::default() };
     for pool_size in [1, 4] {
-        let options =
-            Options { judge: checker.clone(), seeds: testing::seeds(150), until: Time(30_000_000), ..options(None) };
+        let options = HuntOptions {
+            checker: checker.clone(),
+            seeds: testing::seeds(150),
+            until: Time(30_000_000),
+            ..options(None)
+        };
         let failure =
             find_failure(&shop(AppConfig { connection_pool_size: pool_size, ..AppConfig::default() }), &options);
         assert_eq!(failure.map(|failure| (failure.seed, failure.shrunk_broken)), None, "with {pool_size} connections");
@@ -85,8 +89,9 @@ fn the_correct_application_keeps_its_promises_and_recovers() {
 #[test]
 fn schedules_cut_only_links_that_exist() {
     for seed in 0..200 {
-        let options = Options { mix: Mix::of(Kind::all()), faults: 100, ..Options::default() };
-        let faulty = stage(&shop(AppConfig::default()), seed, &options);
+        let options =
+            HuntOptions { mix: FaultMix::from_kinds(FaultKind::all()), faults_max: 100, ..HuntOptions::default() };
+        let faulty = with_random_faults(&shop(AppConfig::default()), seed, &options);
         faulty.validate().unwrap_or_else(|error| panic!("seed {seed}: {error}"));
     }
 }

@@ -1,6 +1,6 @@
 //! Hunts in primary–backup replication. Safe settings survive, and every unsafe setting or broken rule is caught.
 
-use check::hunt::{Judge, Kind, Mix, Options, checker};
+use check::hunt::{FaultKind, FaultMix, HuntOptions, RunChecker, checker};
 use model::op::OpKind;
 use model::scenario::ClientConfig;
 use model::testing::{self, writer};
@@ -23,12 +23,12 @@ fn cluster(config: PrimaryBackupConfig) -> Scenario {
     Scenario { seed: 0, ..testing::scenario(ProtocolConfig::Backup(config), "ABCM".chars(), clients, Time(30_000_000)) }
 }
 
-fn options(seeds: u64, checker: Judge) -> Options {
-    Options { seeds: 0..seeds, until: Time(30_000_000), jobs: 2, judge: checker, ..Options::default() }
+fn options(seeds: u64, checker: RunChecker) -> HuntOptions {
+    HuntOptions { seeds: 0..seeds, until: Time(30_000_000), jobs: 2, checker, ..HuntOptions::default() }
 }
 
 #[track_caller]
-fn assert_no_failure(config: PrimaryBackupConfig, options: &Options) {
+fn assert_no_failure(config: PrimaryBackupConfig, options: &HuntOptions) {
     let context = format!("{config:?}");
     let failure = find_failure(&cluster(config), options);
     assert_eq!(failure.map(|failure| (failure.seed, failure.shrunk_broken)), None, "{context}");
@@ -38,7 +38,7 @@ fn assert_no_failure(config: PrimaryBackupConfig, options: &Options) {
 #[track_caller]
 fn assert_breaks(promise: &str, seeds: u64, config: PrimaryBackupConfig) {
     let context = format!("{config:?}");
-    let checker = Judge { promise: Some(promise.to_owned()), ..Judge::default() };
+    let checker = RunChecker { only_promise: Some(promise.to_owned()), ..RunChecker::default() };
     let failure = find_failure(&cluster(config), &options(seeds, checker.clone()));
     let failure = failure.unwrap_or_else(|| panic!("{promise}: no failure in {seeds} seeds: {context}"));
     println!("{promise}: seed {}, {} actions", failure.seed, failure.shrunk.script.len());
@@ -48,7 +48,7 @@ fn assert_breaks(promise: &str, seeds: u64, config: PrimaryBackupConfig) {
         "{context}: too many actions after shrinking: {:#?}",
         failure.shrunk.script
     );
-    let replayed = checker.judge(&failure.shrunk).expect("the shrunk scenario is valid").broken;
+    let replayed = checker.check(&failure.shrunk).expect("the shrunk scenario is valid").broken;
     assert!(replayed.is_some(), "{context}: the shrunk scenario should still fail");
 }
 
@@ -72,7 +72,10 @@ fn safe_settings_keep_every_promise_and_recover() {
     for config in safe_configs() {
         assert_no_failure(
             config,
-            &options(testing::seeds(100).end, Judge { live: Some(Span::from_secs(5)), ..Judge::default() }),
+            &options(
+                testing::seeds(100).end,
+                RunChecker { recovery_time: Some(Span::from_secs(5)), ..RunChecker::default() },
+            ),
         );
     }
 }
@@ -120,8 +123,12 @@ fn each_broken_rule_breaks_its_promise() {
 /// With wiped disks, lying fsyncs, no fencing and every rule broken, invariants may fail but the code must not panic.
 #[test]
 fn no_combination_of_faults_and_broken_rules_panics() {
-    let checker = Judge { promise: Some(checker::NEVER_PANICS.to_owned()), ..Judge::default() };
-    let options = Options { mix: Mix::of(Kind::all()), faults: 100, ..options(testing::seeds(120).end, checker) };
+    let checker = RunChecker { only_promise: Some(checker::NEVER_PANICS.to_owned()), ..RunChecker::default() };
+    let options = HuntOptions {
+        mix: FaultMix::from_kinds(FaultKind::all()),
+        faults_max: 100,
+        ..options(testing::seeds(120).end, checker)
+    };
     let rules = BrokenBackupRules {
         ack_before_replication: true,
         promote_stalest_server: true,

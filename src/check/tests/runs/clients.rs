@@ -1,7 +1,7 @@
 //! Client histories: their conversion from operation records, and their verdicts on real runs.
 
 use check::clients::{LIMITS, OPS_MAX};
-use check::history::{Call, Datum, End, Level, Limits, Options, Verdict, judge};
+use check::history::{Call, Completion, Datum, Level, Limits, Options, Verdict, check_history};
 use check::{ClientHistory, Finding, Predicate};
 use model::op::{OpRecord, ReadMode};
 use model::scenario::ClientConfig;
@@ -32,12 +32,12 @@ fn client_name(id: ProcessId) -> String {
 }
 
 fn history(records: &[OpRecord]) -> ClientHistory {
-    ClientHistory::of(records, Time(u64::MAX), &client_name)
+    ClientHistory::from_records(records, Time(u64::MAX), &client_name)
 }
 
 /// Returns the explanation of why the records aren't linearizable, or an empty string if they are.
 fn violation(records: &[OpRecord]) -> String {
-    let report = history(records).judge(&[Level::Linearizable]).expect("the history is short enough to check");
+    let report = history(records).check(&[Level::Linearizable]).expect("the history is short enough to check");
     match &report.verdicts[0].1 {
         Verdict::Holds => String::new(),
         Verdict::Fails(witness) => witness.sentence.clone(),
@@ -61,14 +61,14 @@ fn every_operation_and_outcome_is_converted() {
         record(C2, 1, get(), 85, None),
     ]);
     let ops = converted.history.ops();
-    let formatted: Vec<String> = ops.iter().map(|op| format!("{:?} {:?}", op.call, op.end)).collect();
-    assert_eq!(converted.records, [0, 1, 2, 3, 4, 5]);
+    let formatted: Vec<String> = ops.iter().map(|op| format!("{:?} {:?}", op.call, op.completion)).collect();
+    assert_eq!(converted.record_indexes, [0, 1, 2, 3, 4, 5]);
     assert!(matches!(ops[0].call, Call::Write(_)), "{formatted:?}");
     assert!(formatted[1].contains("Cas") && formatted[1].contains("Swapped(true)"), "{formatted:?}");
     assert!(formatted[2].contains("Cas") && formatted[2].contains("Swapped(false)"), "{formatted:?}");
     assert_eq!(formatted[3], "Write(Value(0)) Ok(Done)", "a delete writes nothing");
     assert_eq!(formatted[4], "Read Ok(Found(Value(0)))");
-    assert_eq!(ops[5].end, End::Unknown);
+    assert_eq!(ops[5].completion, Completion::Unknown);
     assert_eq!(converted.history.value(check::history::Value(1)), &Datum::Int(1), "integers are parsed");
     assert_eq!(converted.history.processes(), ["c1", "c2"]);
 }
@@ -93,10 +93,10 @@ fn events_after_the_cutoff_are_ignored() {
         record(C2, 1, get(), 20, Some((30, read_result("1")))),
         record(C2, 2, get(), 200, Some((210, Outcome::Value(None)))),
     ];
-    let until = |at| ClientHistory::of(&records, Time(at), &client_name);
+    let until = |at| ClientHistory::from_records(&records, Time(at), &client_name);
     assert_eq!(until(150).history.ops().len(), 2);
-    assert_eq!(until(50).history.ops()[0].end, End::Unknown, "the write hasn't completed yet");
-    assert_eq!(until(205).judge(&[Level::Linearizable]).unwrap().verdicts[0].1, Verdict::Holds);
+    assert_eq!(until(50).history.ops()[0].completion, Completion::Unknown, "the write hasn't completed yet");
+    assert_eq!(until(205).check(&[Level::Linearizable]).unwrap().verdicts[0].1, Verdict::Holds);
     assert_eq!(violation(&records), "c2 read nothing after c1's write of 1 had returned.");
 }
 
@@ -134,8 +134,8 @@ fn a_history_that_is_too_long_is_not_checked() {
             record(C1, index as u32, put(&index.to_string()), index * 10, Some((index * 10 + 5, Outcome::Written)))
         })
         .collect();
-    assert!(history(&records[1..]).judge(&[Level::Linearizable]).is_ok());
-    assert_eq!(history(&records).judge(&[Level::Linearizable]), Err("there are more than 400 operations".to_owned()));
+    assert!(history(&records[1..]).check(&[Level::Linearizable]).is_ok());
+    assert_eq!(history(&records).check(&[Level::Linearizable]), Err("there are more than 400 operations".to_owned()));
 }
 
 /// Three servers and two clients; the second reads what the first writes.
@@ -160,12 +160,12 @@ fn cut_off_a() -> Action<Op> {
 }
 
 fn expire(node: u8) -> Action<Op> {
-    Action::Expire { who: Target::Process(ProcessId(node)), timer: "election".into() }
+    Action::Expire { target: Target::Process(ProcessId(node)), timer: "election".into() }
 }
 
 fn evaluate_at_end(run: &mut Run, predicate: &Predicate) -> Finding {
     let end = run.end_time();
-    predicate.judge(run, end)
+    predicate.evaluate(run, end)
 }
 
 #[test]
@@ -183,11 +183,14 @@ fn a_stale_read_from_a_deposed_leader_is_explained() {
     let mut run = scenario(raft, script).start().unwrap();
     let finding = evaluate_at_end(&mut run, &Predicate::Linearizable(true));
     assert!(!finding.holds);
-    assert_eq!(finding.found, "the clients' history is not linearizable: c1 read 1 after c2's write of 2 had returned");
+    assert_eq!(
+        finding.description,
+        "the clients' history is not linearizable: c1 read 1 after c2's write of 2 had returned"
+    );
     assert!(evaluate_at_end(&mut run, &Predicate::Linearizable(false)).holds);
     let sequential = Predicate::Consistent { model: Level::Sequential, holds: true };
     assert!(evaluate_at_end(&mut run, &sequential).holds, "each client's own order can be kept");
-    assert!(Predicate::Linearizable(true).judge(&mut run, Time(900_000)).holds, "the stale read comes later");
+    assert!(Predicate::Linearizable(true).evaluate(&mut run, Time(900_000)).holds, "the stale read comes later");
 }
 
 #[test]
@@ -203,7 +206,7 @@ fn lease_reads_are_linearizable_only_if_they_allow_for_drift() {
             broken_rules: BrokenRaftRules { lease_ignores_clock_drift: ignores_drift, ..BrokenRaftRules::default() },
             ..RaftConfig::default()
         };
-        let drift = Action::SetClock { who: Target::Process(ProcessId(0)), change: ClockChange::Drift(drift) };
+        let drift = Action::SetClock { target: Target::Process(ProcessId(0)), change: ClockChange::Drift(drift) };
         let mut script = vec![(50, drift), (100, expire(0)), (800, request(C1, put("1"))), (900, request(C1, get()))];
         script.extend([
             (1_445, cut_off_a()),
@@ -213,9 +216,13 @@ fn lease_reads_are_linearizable_only_if_they_allow_for_drift() {
         ]);
         let mut run = scenario(raft, script).start().unwrap();
         let finding = evaluate_at_end(&mut run, &Predicate::Linearizable(true));
-        assert_eq!(finding.holds, expected, "{}", finding.found);
+        assert_eq!(finding.holds, expected, "{}", finding.description);
         if ignores_drift {
-            assert!(finding.found.ends_with("c1 read 1 after c2's write of 2 had returned"), "{}", finding.found);
+            assert!(
+                finding.description.ends_with("c1 read 1 after c2's write of 2 had returned"),
+                "{}",
+                finding.description
+            );
         }
     }
 }
@@ -235,11 +242,11 @@ fn an_unknown_verdict_satisfies_neither_a_predicate_nor_its_negation() {
     ];
     let mut run = scenario(raft, script).start().unwrap();
     let causal = |holds| Predicate::Consistent { model: Level::Causal, holds };
-    assert!(causal(true).judge(&mut run, Time(900_000)).holds, "linearizability implies it");
+    assert!(causal(true).evaluate(&mut run, Time(900_000)).holds, "linearizability implies it");
     assert!(evaluate_at_end(&mut run, &Predicate::Linearizable(false)).holds);
     for predicate in [causal(true), causal(false), Predicate::Not(Box::new(causal(true)))] {
         let finding = evaluate_at_end(&mut run, &predicate);
-        assert!(!finding.holds && finding.found.starts_with("unknown"), "{predicate}: {}", finding.found);
+        assert!(!finding.holds && finding.description.starts_with("unknown"), "{predicate}: {}", finding.description);
     }
 }
 
@@ -256,10 +263,10 @@ fn raft_with_reads_in_its_log_is_linearizable_under_random_faults() {
     };
     let base =
         Scenario { clients: vec![client("c1", 300), client("c2", 400)], ..scenario(RaftConfig::default(), Vec::new()) };
-    let options = hunt::Options { until: Time(20_000_000), ..hunt::Options::default() };
+    let options = hunt::HuntOptions { until: Time(20_000_000), ..hunt::HuntOptions::default() };
     let (mut answered, mut unknown, mut ops) = (0, 0, 0);
     for seed in 0..60 {
-        let mut faulty = hunt::stage(&base, seed, &options);
+        let mut faulty = hunt::with_random_faults(&base, seed, &options);
         for scheduled in &mut faulty.script {
             // Local reads may be stale, so send every read through the log.
             if let Action::Request { op, .. } = &mut scheduled.action
@@ -271,14 +278,15 @@ fn raft_with_reads_in_its_log_is_linearizable_under_random_faults() {
         let mut run = faulty.start().unwrap();
         let end = run.end_time();
         run.seek(end);
-        let converted = ClientHistory::of(&run.op_history(), end, &client_name);
+        let converted = ClientHistory::from_records(&run.op_history(), end, &client_name);
         ops += converted.history.ops().len();
-        answered += converted.history.ops().iter().filter(|op| op.answer().is_some()).count();
-        unknown += converted.history.ops().iter().filter(|op| op.ended.is_some() && op.answer().is_none()).count();
+        answered += converted.history.ops().iter().filter(|op| op.response().is_some()).count();
+        unknown += converted.history.ops().iter().filter(|op| op.ended.is_some() && op.response().is_none()).count();
         // Some runs are too long for the page's budget.
         let limits = Limits { steps: 50 * LIMITS.steps, ..LIMITS };
         let report =
-            judge(&converted.history, &[Level::Linearizable], Options { limits, ..Options::default() }).unwrap();
+            check_history(&converted.history, &[Level::Linearizable], Options { limits, ..Options::default() })
+                .unwrap();
         match &report.verdicts[0].1 {
             Verdict::Holds => {}
             Verdict::Fails(witness) => panic!("seed {seed}: {}", witness.sentence),

@@ -1,6 +1,6 @@
 //! Hunts in replicas with timestamps. Every broken rule is caught, and the correct protocol survives.
 
-use check::hunt::{Found, Judge, Kind, Mix, Options};
+use check::hunt::{FailingRun, FaultKind, FaultMix, HuntOptions, RunChecker};
 use check::{Predicate, SpanText};
 use model::Op;
 use model::op::OpKind;
@@ -26,10 +26,10 @@ fn cluster(config: ClocksConfig) -> Scenario {
     Scenario { seed: 0, script, ..testing::scenario(protocol, "ABC".chars(), clients, Time(20_000_000)) }
 }
 
-fn hunt_with(config: ClocksConfig, promise: Option<&str>, mix: Mix, seeds: u64) -> Option<Found> {
-    let checker = Judge { promise: promise.map(str::to_owned), ..Judge::default() };
+fn hunt_with(config: ClocksConfig, promise: Option<&str>, mix: FaultMix, seeds: u64) -> Option<FailingRun> {
+    let checker = RunChecker { only_promise: promise.map(str::to_owned), ..RunChecker::default() };
     let options =
-        Options { judge: checker, seeds: 0..seeds, mix, until: Time(20_000_000), jobs: 2, ..Options::default() };
+        HuntOptions { checker, seeds: 0..seeds, mix, until: Time(20_000_000), jobs: 2, ..HuntOptions::default() };
     crate::common::find_failure(&cluster(config), &options)
 }
 
@@ -65,7 +65,7 @@ fn each_broken_rule_breaks_its_promise_within_a_few_seeds() {
     for (index, Case { break_rule, stamp, promise }) in CASES.iter().enumerate() {
         let mut config = ClocksConfig { timestamp_kind: *stamp, ..ClocksConfig::default() };
         break_rule(&mut config.broken_rules);
-        let failure = hunt_with(config.clone(), Some(promise), Mix::default(), 20);
+        let failure = hunt_with(config.clone(), Some(promise), FaultMix::default(), 20);
         let Some(failure) = failure else { panic!("case {index}, {:?}: no failure in 20 seeds", config.broken_rules) };
         assert_eq!(failure.shrunk_broken.promise, *promise, "case {index}");
         assert!(
@@ -79,10 +79,11 @@ fn each_broken_rule_breaks_its_promise_within_a_few_seeds() {
 #[test]
 fn wall_clock_timestamps_lose_causality_only_under_clock_faults() {
     let wall = || ClocksConfig { timestamp_kind: StampKind::Wall, ..ClocksConfig::default() };
-    let clock_faults = Mix::of([Kind::Step, Kind::Drift]);
+    let clock_faults = FaultMix::from_kinds([FaultKind::Step, FaultKind::Drift]);
     assert!(hunt_with(wall(), Some("Causality"), clock_faults, 20).is_some());
-    let clocks = [Kind::Step, Kind::Drift, Kind::WildDrift];
-    let other_faults = Mix::of(Kind::all().filter(|kind| kind.beyond().is_none() && !clocks.contains(kind)));
+    let clocks = [FaultKind::Step, FaultKind::Drift, FaultKind::WildDrift];
+    let other_faults =
+        FaultMix::from_kinds(FaultKind::all().filter(|kind| kind.opt_in_reason().is_none() && !clocks.contains(kind)));
     let failure = hunt_with(wall(), None, other_faults, 60);
     assert_eq!(failure.map(|failure| (failure.seed, failure.shrunk_broken)), None);
 }
@@ -100,7 +101,7 @@ fn logical_clocks_survive_the_default_faults() {
         using(StampKind::Hybrid),
         ClocksConfig { max_hybrid_clock_lead: Span::from_millis(50), ..using(StampKind::Hybrid) },
     ] {
-        let failure = hunt_with(config.clone(), None, Mix::default(), testing::seeds(60).end);
+        let failure = hunt_with(config.clone(), None, FaultMix::default(), testing::seeds(60).end);
         assert_eq!(failure.map(|failure| (failure.seed, failure.shrunk_broken)), None, "{config:?}");
     }
 }
@@ -108,12 +109,12 @@ fn logical_clocks_survive_the_default_faults() {
 #[test]
 fn skew_is_the_largest_difference_between_two_clocks() {
     let mut run = cluster(ClocksConfig::default()).start().expect("the scenario is valid");
-    let step = |id, us| Action::SetClock { who: ProcessId(id).into(), change: ClockChange::Step(us) };
+    let step = |id, us| Action::SetClock { target: ProcessId(id).into(), change: ClockChange::Step(us) };
     run.seek(Time(1_000));
     run.act(step(0, 150_000)).expect("the step is within the limit");
     run.act(step(1, -50_000)).expect("the step is within the limit");
     let at_most = |ms| Predicate::SkewAtMost(SpanText(Span::from_millis(ms)));
-    let finding = at_most(200).judge(&mut run, Time(2_000));
-    assert!(finding.holds && finding.found == "two wall clocks are 200 ms apart", "{finding:?}");
-    assert!(!at_most(199).judge(&mut run, Time(2_000)).holds);
+    let finding = at_most(200).evaluate(&mut run, Time(2_000));
+    assert!(finding.holds && finding.description == "two wall clocks are 200 ms apart", "{finding:?}");
+    assert!(!at_most(199).evaluate(&mut run, Time(2_000)).holds);
 }

@@ -1,6 +1,6 @@
 //! Hunts in two-phase commit. Every broken rule and heuristic decision is caught, and the correct protocol survives.
 
-use check::hunt::{Found, Judge, Options};
+use check::hunt::{FailingRun, HuntOptions, RunChecker};
 use model::op::OpKind;
 use model::scenario::ClientConfig;
 use model::testing::{self, writer};
@@ -12,16 +12,16 @@ const END: Time = Time(24_000_000);
 
 type Configure = fn(&mut CommitConfig);
 
-fn hunt_with(nodes: &str, configure: Configure, seeds: u64) -> Option<Found> {
+fn hunt_with(nodes: &str, configure: Configure, seeds: u64) -> Option<FailingRun> {
     let mut config = CommitConfig::default();
     configure(&mut config);
     let client =
         |name, interval_ms| ClientConfig { op_kinds: vec![OpKind::Append], ..writer(name, interval_ms, 3_000) };
     let clients = vec![client("c1", 210), client("c2", 370)];
     let scenario = testing::scenario(ProtocolConfig::Commit(config), nodes.chars(), clients, END);
-    let checker = Judge { live: Some(Span::from_secs(8)), ..Judge::default() };
+    let checker = RunChecker { recovery_time: Some(Span::from_secs(8)), ..RunChecker::default() };
     let options =
-        Options { judge: checker, seeds: 0..seeds, until: END, jobs: 2, shrink_runs: 300, ..Options::default() };
+        HuntOptions { checker, seeds: 0..seeds, until: END, jobs: 2, shrink_runs_max: 300, ..HuntOptions::default() };
     crate::common::find_failure(&scenario, &options)
 }
 

@@ -1,11 +1,11 @@
 //! Helpers shared by the hunt tests.
 
-use check::hunt::{Found, Options, Outcome, hunt};
+use check::hunt::{FailingRun, HuntOptions, HuntOutcome, hunt};
 use registry::Scenario;
 
-pub(crate) fn find_failure(scenario: &Scenario, options: &Options) -> Option<Found> {
+pub(crate) fn find_failure(scenario: &Scenario, options: &HuntOptions) -> Option<FailingRun> {
     match hunt(scenario, options, |_| {}).expect("the scenario is valid") {
-        Outcome::Clean(_) => None,
-        Outcome::Found(failure) => Some(*failure),
+        HuntOutcome::Clean(_) => None,
+        HuntOutcome::Found(failure) => Some(*failure),
     }
 }

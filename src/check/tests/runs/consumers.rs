@@ -1,6 +1,6 @@
 //! Hunts in a consumer group. Every broken rule is caught, and only committing before processing loses orders.
 
-use check::hunt::{Found, Judge, Options};
+use check::hunt::{FailingRun, HuntOptions, RunChecker};
 use model::testing::{self, writer};
 use protocol_consumers::{CommitMode, ConsumersConfig};
 use registry::ProtocolConfig;
@@ -10,7 +10,7 @@ const END: Time = Time(40_000_000);
 
 type Configure = fn(&mut ConsumersConfig);
 
-fn hunt_with(configure: Configure, seeds: u64) -> Option<Found> {
+fn hunt_with(configure: Configure, seeds: u64) -> Option<FailingRun> {
     let mut config = ConsumersConfig {
         record_time: Span::from_millis(50),
         max_poll_records: 4,
@@ -21,9 +21,9 @@ fn hunt_with(configure: Configure, seeds: u64) -> Option<Found> {
     configure(&mut config);
     let clients = vec![writer("c1", 230, 2_000)];
     let scenario = testing::scenario(ProtocolConfig::Consumers(config), "ABCKW".chars(), clients, END);
-    let checker = Judge { live: Some(Span::from_secs(20)), ..Judge::default() };
+    let checker = RunChecker { recovery_time: Some(Span::from_secs(20)), ..RunChecker::default() };
     let options =
-        Options { judge: checker, seeds: 0..seeds, until: END, jobs: 2, shrink_runs: 300, ..Options::default() };
+        HuntOptions { checker, seeds: 0..seeds, until: END, jobs: 2, shrink_runs_max: 300, ..HuntOptions::default() };
     crate::common::find_failure(&scenario, &options)
 }
 

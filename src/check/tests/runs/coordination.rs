@@ -1,7 +1,7 @@
 //! Hunts in the coordination service. Every broken rule is caught, and the correct protocol survives.
 
 use check::hunt::checker::PROGRESS_AFTER_FAULTS;
-use check::hunt::{Found, Judge, Kind, Mix, Options};
+use check::hunt::{FailingRun, FaultKind, FaultMix, HuntOptions, RunChecker};
 use model::op::OpKind;
 use model::scenario::ClientConfig;
 use model::testing::{self, writer};
@@ -37,10 +37,14 @@ fn scenario(configure: fn(&mut CoordinationConfig)) -> Scenario {
     Scenario { seed: 0, ..testing::scenario(ProtocolConfig::Coordination(config), nodes, clients, END) }
 }
 
-fn hunt_with(configure: fn(&mut CoordinationConfig), promise: Option<&str>, seeds: u64) -> Option<Found> {
-    let checker = Judge { promise: promise.map(str::to_owned), live: Some(Span::from_secs(7)), ..Judge::default() };
+fn hunt_with(configure: fn(&mut CoordinationConfig), promise: Option<&str>, seeds: u64) -> Option<FailingRun> {
+    let checker = RunChecker {
+        only_promise: promise.map(str::to_owned),
+        recovery_time: Some(Span::from_secs(7)),
+        ..RunChecker::default()
+    };
     let options =
-        Options { judge: checker, seeds: 0..seeds, until: END, jobs: 2, shrink_runs: 300, ..Options::default() };
+        HuntOptions { checker, seeds: 0..seeds, until: END, jobs: 2, shrink_runs_max: 300, ..HuntOptions::default() };
     crate::common::find_failure(&scenario(configure), &options)
 }
 
@@ -93,9 +97,10 @@ fn after_disk_loss_payouts_are_counted_and_a_wrong_book_is_reported() {
 
 #[test]
 fn shrinking_preserves_the_role_of_each_node() {
-    let mix = Mix::of([Kind::Crash, Kind::Wipe]);
-    let checker = Judge { promise: Some("Book and till".to_owned()), ..Judge::default() };
-    let options = Options { mix, judge: checker, seeds: 0..50, until: END, shrink_runs: 300, ..Options::default() };
+    let mix = FaultMix::from_kinds([FaultKind::Crash, FaultKind::Wipe]);
+    let checker = RunChecker { only_promise: Some("Book and till".to_owned()), ..RunChecker::default() };
+    let options =
+        HuntOptions { mix, checker, seeds: 0..50, until: END, shrink_runs_max: 300, ..HuntOptions::default() };
     let failure = crate::common::find_failure(&scenario(|_| ()), &options).expect("a wiped book is wrong");
     assert!(failure.shrunk.nodes.len() < 8, "a server should have been removed");
     assert!(

@@ -1,6 +1,6 @@
 //! Hunts in gossip membership. Every broken rule is caught, and only reconnecting heals every partition.
 
-use check::hunt::{Found, Judge, Options};
+use check::hunt::{FailingRun, HuntOptions, RunChecker};
 use model::testing;
 use protocol_gossip::GossipConfig;
 use registry::ProtocolConfig;
@@ -8,13 +8,13 @@ use sim::{Span, Time};
 
 const END: Time = Time(150_000_000);
 
-fn hunt_with(configure: fn(&mut GossipConfig), seeds: u64) -> Option<Found> {
+fn hunt_with(configure: fn(&mut GossipConfig), seeds: u64) -> Option<FailingRun> {
     let mut config = GossipConfig { lifeguard: false, ..GossipConfig::default() };
     configure(&mut config);
     let scenario = testing::scenario(ProtocolConfig::Gossip(config), "ABCDE".chars(), Vec::new(), END);
-    let checker = Judge { live: Some(Span::from_secs(90)), ..Judge::default() };
+    let checker = RunChecker { recovery_time: Some(Span::from_secs(90)), ..RunChecker::default() };
     let options =
-        Options { judge: checker, seeds: 0..seeds, until: END, jobs: 2, shrink_runs: 300, ..Options::default() };
+        HuntOptions { checker, seeds: 0..seeds, until: END, jobs: 2, shrink_runs_max: 300, ..HuntOptions::default() };
     crate::common::find_failure(&scenario, &options)
 }
 
@@ -38,5 +38,9 @@ fn each_broken_rule_is_found_and_shrunk() {
 fn the_lists_heal_only_if_nodes_reconnect() {
     assert_eq!(hunt_with(|_| (), 60).map(|failure| (failure.seed, failure.shrunk_broken)), None);
     let stuck = hunt_with(|config| config.reconnect = false, 200).expect("the cluster stays split");
-    assert!(stuck.shrunk_broken.facts.contains("every node lists every node as alive"), "{:?}", stuck.shrunk_broken);
+    assert!(
+        stuck.shrunk_broken.description.contains("every node lists every node as alive"),
+        "{:?}",
+        stuck.shrunk_broken
+    );
 }

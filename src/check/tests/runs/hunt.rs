@@ -1,12 +1,15 @@
 //! The hunt itself, tested on Raft: finding bugs, determinism, schedules, recovery and shrinking.
 
-use check::hunt::{Found, Judge, Kind, Mix, Options, Outcome, Shape, checker, generate_schedule, hunt, shrink, stage};
+use check::hunt::{
+    FailingRun, FaultKind, FaultMix, HuntOptions, HuntOutcome, RunChecker, ScheduleParams, checker, generate_schedule,
+    hunt, shrink, with_random_faults,
+};
 use model::op::{Admin, OpKind, ReadMode};
 use model::scenario::{MembershipAlgorithm, Scheduled};
 use model::testing::{self, action_at, writer};
 use protocol_raft::{BrokenRaftRules, RaftConfig};
 use registry::{ProtocolConfig, Scenario};
-use sim::{Action, By, Network, ProcessId, Span, Target, Time};
+use sim::{Action, Initiator, Network, ProcessId, Span, Target, Time};
 
 use crate::common::find_failure;
 
@@ -33,7 +36,7 @@ struct Case {
     /// Adjusts the network or the clients.
     customize: fn(Scenario) -> Scenario,
     /// Empty for the default mix.
-    kinds: &'static [Kind],
+    kinds: &'static [FaultKind],
     faults: u32,
     /// The promise that the hunt must break.
     promise: &'static str,
@@ -51,7 +54,14 @@ const CASES: [Case; 9] = [
         servers: "ABCDE",
         config: RaftConfig::default,
         customize: |scenario| scenario,
-        kinds: &[Kind::Crash, Kind::Isolate, Kind::Cut, Kind::Partition, Kind::Expire, Kind::Pause],
+        kinds: &[
+            FaultKind::Crash,
+            FaultKind::Isolate,
+            FaultKind::Cut,
+            FaultKind::Partition,
+            FaultKind::Expire,
+            FaultKind::Pause,
+        ],
         faults: 250,
         promise: "Leader completeness",
         seeds: 500,
@@ -63,7 +73,7 @@ const CASES: [Case; 9] = [
         servers: "ABC",
         config: RaftConfig::default,
         customize: |scenario| scenario,
-        kinds: &[Kind::Crash, Kind::Expire, Kind::Delay, Kind::Shape, Kind::Cut],
+        kinds: &[FaultKind::Crash, FaultKind::Expire, FaultKind::Delay, FaultKind::Shape, FaultKind::Cut],
         faults: 250,
         promise: "Election safety",
         seeds: 500,
@@ -100,7 +110,7 @@ const CASES: [Case; 9] = [
         servers: "ABC",
         config: RaftConfig::default,
         customize: |scenario| scenario,
-        kinds: &[Kind::Crash, Kind::Torn, Kind::Expire],
+        kinds: &[FaultKind::Crash, FaultKind::Torn, FaultKind::Expire],
         faults: 150,
         promise: "Leader completeness",
         seeds: 100,
@@ -117,7 +127,7 @@ const CASES: [Case; 9] = [
             ..RaftConfig::default()
         },
         customize: |scenario| scenario,
-        kinds: &[Kind::Members, Kind::Isolate, Kind::Partition, Kind::Expire],
+        kinds: &[FaultKind::Members, FaultKind::Isolate, FaultKind::Partition, FaultKind::Expire],
         faults: 800,
         promise: "Leader completeness",
         seeds: 2_000,
@@ -141,7 +151,15 @@ const CASES: [Case; 9] = [
             scenario.clients[1].op_interval = Some(Span::from_millis(30));
             scenario
         },
-        kinds: &[Kind::Drift, Kind::Pause, Kind::Isolate, Kind::Cut, Kind::Shape, Kind::Slow, Kind::Delay],
+        kinds: &[
+            FaultKind::Drift,
+            FaultKind::Pause,
+            FaultKind::Isolate,
+            FaultKind::Cut,
+            FaultKind::Shape,
+            FaultKind::Slow,
+            FaultKind::Delay,
+        ],
         faults: 150,
         promise: "Fresh reads",
         seeds: 500,
@@ -169,9 +187,9 @@ const CASES: [Case; 9] = [
             network: Network::uniform(Span::from_millis(5), Span::from_millis(5)),
             ..scenario
         },
-        kinds: &[Kind::Drop, Kind::Duplicate, Kind::Step, Kind::Request],
+        kinds: &[FaultKind::Drop, FaultKind::Duplicate, FaultKind::Step, FaultKind::Request],
         faults: 40,
-        promise: checker::LEADS_AGAIN,
+        promise: checker::LEADER_AFTER_FAULTS,
         seeds: 20,
         recovery_time: Some(Span::from_secs(4)),
     },
@@ -186,17 +204,22 @@ impl Case {
         (self.customize)(cluster(self.servers, config))
     }
 
-    fn options(&self) -> Options {
-        let mix = if self.kinds.is_empty() { Mix::default() } else { Mix::of(self.kinds.iter().copied()) };
-        let checker = Judge { promise: Some(self.promise.to_owned()), live: self.recovery_time, ..Judge::default() };
-        Options {
-            judge: checker,
+    fn options(&self) -> HuntOptions {
+        let mix =
+            if self.kinds.is_empty() { FaultMix::default() } else { FaultMix::from_kinds(self.kinds.iter().copied()) };
+        let checker = RunChecker {
+            only_promise: Some(self.promise.to_owned()),
+            recovery_time: self.recovery_time,
+            ..RunChecker::default()
+        };
+        HuntOptions {
+            checker,
             seeds: 0..self.seeds,
-            faults: self.faults,
+            faults_max: self.faults,
             mix,
             until: secs(20),
             jobs: 2,
-            ..Options::default()
+            ..HuntOptions::default()
         }
     }
 }
@@ -214,8 +237,8 @@ fn each_broken_rule_is_caught_within_its_seed_budget() {
             case.rule,
             failure.shrunk.script
         );
-        let checker = Judge { live: case.recovery_time, ..Judge::default() };
-        let replayed = checker.judge(&failure.shrunk).expect("the shrunk scenario is valid").broken;
+        let checker = RunChecker { recovery_time: case.recovery_time, ..RunChecker::default() };
+        let replayed = checker.check(&failure.shrunk).expect("the shrunk scenario is valid").broken;
         assert!(replayed.is_some(), "{}: the shrunk scenario should still fail", case.rule);
     }
 }
@@ -224,8 +247,11 @@ fn each_broken_rule_is_caught_within_its_seed_budget() {
 fn the_correct_protocol_survives_the_same_hunts() {
     for case in CASES {
         let seeds = testing::seeds(case.options().seeds.end);
-        let options =
-            Options { seeds, judge: Judge { live: case.recovery_time, ..Judge::default() }, ..case.options() };
+        let options = HuntOptions {
+            seeds,
+            checker: RunChecker { recovery_time: case.recovery_time, ..RunChecker::default() },
+            ..case.options()
+        };
         let failure = find_failure(&case.scenario(false), &options);
         assert_eq!(
             failure.map(|failure| (failure.seed, failure.shrunk_broken)),
@@ -239,8 +265,8 @@ fn the_correct_protocol_survives_the_same_hunts() {
 #[test]
 fn the_cluster_survives_and_recovers_from_the_default_faults() {
     let config = RaftConfig { pre_vote: true, check_quorum: true, ..RaftConfig::default() };
-    let checker = Judge { live: Some(Span::from_secs(5)), ..Judge::default() };
-    let options = Options { seeds: testing::seeds(100), judge: checker, jobs: 2, ..Options::default() };
+    let checker = RunChecker { recovery_time: Some(Span::from_secs(5)), ..RunChecker::default() };
+    let options = HuntOptions { seeds: testing::seeds(100), checker, jobs: 2, ..HuntOptions::default() };
     let failure = find_failure(&cluster("ABCDE", config), &options);
     assert_eq!(failure.map(|failure| (failure.seed, failure.shrunk_broken)), None);
 }
@@ -250,8 +276,8 @@ fn the_result_does_not_depend_on_the_number_of_jobs() {
     let case = &CASES[1];
     let hunt_with_jobs = |jobs| {
         let failure =
-            find_failure(&case.scenario(true), &Options { jobs, ..case.options() }).expect("the rule is broken");
-        Found { tally: Default::default(), ..failure }
+            find_failure(&case.scenario(true), &HuntOptions { jobs, ..case.options() }).expect("the rule is broken");
+        FailingRun { stats: Default::default(), ..failure }
     };
     let single_threaded = hunt_with_jobs(1);
     assert_eq!(hunt_with_jobs(2), single_threaded);
@@ -260,34 +286,34 @@ fn the_result_does_not_depend_on_the_number_of_jobs() {
 
 #[test]
 fn a_hunt_reports_its_progress_and_totals() {
-    let options = Options { seeds: 5..25, until: secs(2), jobs: 3, ..Options::default() };
+    let options = HuntOptions { seeds: 5..25, until: secs(2), jobs: 3, ..HuntOptions::default() };
     let mut report_count = 0;
     let outcome =
         hunt(&cluster("ABC", RaftConfig::default()), &options, |_| report_count += 1).expect("the scenario is valid");
-    let Outcome::Clean(stats) = outcome else { panic!("{outcome:?}") };
-    assert_eq!((stats.seeds, stats.simulated_us, report_count), (20, 40_000_000, 20));
-    assert!(stats.events > 20 * 100, "{stats:?}");
+    let HuntOutcome::Clean(stats) = outcome else { panic!("{outcome:?}") };
+    assert_eq!((stats.seed_count, stats.simulated_us, report_count), (20, 40_000_000, 20));
+    assert!(stats.event_count > 20 * 100, "{stats:?}");
 }
 
 #[test]
 fn an_invalid_scenario_is_rejected() {
     let scenario = Scenario { nodes: Vec::new(), ..cluster("ABC", RaftConfig::default()) };
-    let error = hunt(&scenario, &Options::default(), |_| {}).expect_err("there are no nodes");
+    let error = hunt(&scenario, &HuntOptions::default(), |_| {}).expect_err("there are no nodes");
     assert_eq!(error.path, "nodes");
 }
 
 #[test]
 fn every_schedule_is_valid_and_heals_all_faults_by_the_quiet_period() {
-    let kinds = Mix::of(Kind::all());
+    let kinds = FaultMix::from_kinds(FaultKind::all());
     for servers in ["A", "AB", "ABCDE"] {
         for seed in 0..200 {
-            let options = Options { mix: kinds.clone(), faults: 100, ..Options::default() };
+            let options = HuntOptions { mix: kinds.clone(), faults_max: 100, ..HuntOptions::default() };
             let config = RaftConfig { check_quorum: true, ..RaftConfig::default() };
-            let faulty = stage(&cluster(servers, config), seed, &options);
+            let faulty = with_random_faults(&cluster(servers, config), seed, &options);
             faulty.validate().unwrap_or_else(|error| panic!("{servers}, seed {seed}: {error}"));
-            let params = Shape::of(&faulty, 0, &kinds);
+            let params = ScheduleParams::new(&faulty, 0, &kinds);
             assert!(faulty.script.iter().all(|scheduled| scheduled.at <= params.quiet_from), "{servers}, seed {seed}");
-            let healed_time = checker::mended_at(&faulty).expect("every fault is healed");
+            let healed_time = checker::all_healed_at(&faulty).expect("every fault is healed");
             assert!(healed_time <= params.quiet_from, "{servers}, seed {seed}: {healed_time}");
         }
     }
@@ -295,15 +321,17 @@ fn every_schedule_is_valid_and_heals_all_faults_by_the_quiet_period() {
 
 #[test]
 fn schedules_differ_by_seed_and_by_nothing_else() {
-    let params = Shape::of(&cluster("ABCDE", RaftConfig::default()), 40, &Mix::default());
+    let params = ScheduleParams::new(&cluster("ABCDE", RaftConfig::default()), 40, &FaultMix::default());
     assert_eq!(generate_schedule(7, &params), generate_schedule(7, &params));
     assert_ne!(generate_schedule(7, &params), generate_schedule(8, &params));
 }
 
 #[test]
 fn a_schedule_respects_the_action_limit() {
-    let params =
-        Shape { actions_max: 60, ..Shape::of(&cluster("ABCDE", RaftConfig::default()), 1_000, &Mix::default()) };
+    let params = ScheduleParams {
+        actions_max: 60,
+        ..ScheduleParams::new(&cluster("ABCDE", RaftConfig::default()), 1_000, &FaultMix::default())
+    };
     for seed in 0..50 {
         assert!(generate_schedule(seed, &params).len() <= 60, "seed {seed}");
     }
@@ -311,8 +339,8 @@ fn a_schedule_respects_the_action_limit() {
 
 #[test]
 fn a_script_is_healed_only_once_every_fault_is_undone() {
-    let healed_time = |script| checker::mended_at(&Scenario { script, ..cluster("ABC", RaftConfig::default()) });
-    let leader = Target::Role { role: "leader".to_owned(), nth: 0 };
+    let healed_time = |script| checker::all_healed_at(&Scenario { script, ..cluster("ABC", RaftConfig::default()) });
+    let leader = Target::Role { role: "leader".to_owned(), index: 0 };
     assert_eq!(healed_time(vec![action_at(5, Action::Crash(server('A')))]), None);
     assert_eq!(
         healed_time(vec![action_at(5, Action::Crash(server('A'))), action_at(7, Action::Restart(server('B')))]),
@@ -328,7 +356,7 @@ fn a_script_is_healed_only_once_every_fault_is_undone() {
     );
     let restarts = ['A', 'B', 'C'].map(|name| action_at(8, Action::Restart(server(name))));
     assert_eq!(healed_time([vec![action_at(5, Action::Crash(leader))], restarts.to_vec()].concat()), Some(Time(8_000)));
-    let cut = action_at(5, Action::Cut { from: server('A'), to: server('B'), both: true });
+    let cut = action_at(5, Action::Cut { from: server('A'), to: server('B'), both_ways: true });
     assert_eq!(healed_time(vec![cut.clone()]), None);
     assert_eq!(healed_time(vec![cut, action_at(9, Action::HealAll)]), Some(Time(9_000)));
 }
@@ -339,7 +367,7 @@ fn a_membership_change_never_counts_as_healed_if_removed_servers_can_disrupt() {
     let request = |admin| action_at(5, Action::Request { to: server('A'), op: model::Op::Admin(admin) });
     let healed_time = |config, admin| {
         let script = vec![request(admin), action_at(9, Action::HealAll)];
-        checker::mended_at(&Scenario { script, ..cluster("ABC", config) })
+        checker::all_healed_at(&Scenario { script, ..cluster("ABC", config) })
     };
     let plain = RaftConfig::default;
     let with_check_quorum = || RaftConfig { check_quorum: true, ..plain() };
@@ -360,51 +388,57 @@ fn adding_a_learner_restarts_the_recovery_time() {
     let learner = Action::Request { to: server('A'), op: model::Op::Admin(Admin::AddLearner(ProcessId(2))) };
     let script = vec![action_at(5, Action::HealAll), action_at(9, learner)];
     let scenario = Scenario { script, ..cluster("ABC", RaftConfig { check_quorum: true, ..RaftConfig::default() }) };
-    assert_eq!(checker::mended_at(&scenario), Some(Time(9_000)));
+    assert_eq!(checker::all_healed_at(&scenario), Some(Time(9_000)));
 }
 
 /// A leader that isn't part of the new configuration steps down.
 #[test]
 fn a_cluster_that_changes_its_members_has_time_to_elect_one_of_them() {
     let admin = |ms, admin| action_at(ms, Action::Request { to: leader(), op: model::Op::Admin(admin) });
-    let checker = Judge { live: Some(Span::from_secs(5)), ..Judge::default() };
+    let checker = RunChecker { recovery_time: Some(Span::from_secs(5)), ..RunChecker::default() };
     let config = RaftConfig { pre_vote: true, check_quorum: true, ..RaftConfig::default() };
     // If the change didn't restart the recovery time, the checker would require a leader at 7.5 s.
     for ms in (7_300..7_500).step_by(20) {
         let without_a = Admin::Reconfigure(vec![ProcessId(1), ProcessId(2)]);
-        let expire = Action::Expire { who: server('A'), timer: "election".to_owned() };
+        let expire = Action::Expire { target: server('A'), timer: "election".to_owned() };
         let script = vec![action_at(10, expire), action_at(5_000, Action::HealAll), admin(ms, without_a)];
         let scenario = Scenario { script, ..cluster("ABC", config.clone()) };
-        assert_eq!(checker.judge(&scenario).expect("the scenario is valid").broken, None, "{ms}");
+        assert_eq!(checker.check(&scenario).expect("the scenario is valid").broken, None, "{ms}");
     }
 }
 
 /// A removed server can't redirect clients, so they wait a quarter of their timeout before trying the next.
 #[test]
 fn a_client_has_time_to_find_the_only_member_that_is_left() {
-    let checker = Judge { live: Some(Span::from_secs(5)), ..Judge::default() };
+    let checker = RunChecker { recovery_time: Some(Span::from_secs(5)), ..RunChecker::default() };
     let config = RaftConfig { pre_vote: true, check_quorum: true, ..RaftConfig::default() };
     let only_g = model::Op::Admin(Admin::Reconfigure(vec![ProcessId(6)]));
     let script = vec![action_at(5_000, Action::Request { to: leader(), op: only_g })];
     let mut scenario = Scenario { script, ..cluster("ABCDEFG", config) };
     scenario.clients.iter_mut().for_each(|client| client.timeout = Span::from_secs(8));
-    assert_eq!(checker.judge(&scenario).expect("the scenario is valid").broken, None);
+    assert_eq!(checker.check(&scenario).expect("the scenario is valid").broken, None);
 }
 
 /// Half of the time the leader removes itself, and it may fail before the other server learns of that.
 #[test]
 fn two_servers_whose_members_change_recover() {
-    let checker = Judge { live: Some(Span::from_secs(5)), ..Judge::default() };
-    let mix = Mix::of([Kind::Members, Kind::Isolate, Kind::Crash, Kind::Cut, Kind::Expire]);
+    let checker = RunChecker { recovery_time: Some(Span::from_secs(5)), ..RunChecker::default() };
+    let mix = FaultMix::from_kinds([
+        FaultKind::Members,
+        FaultKind::Isolate,
+        FaultKind::Crash,
+        FaultKind::Cut,
+        FaultKind::Expire,
+    ]);
     let base = RaftConfig { pre_vote: true, check_quorum: true, ..RaftConfig::default() };
     for changes in [MembershipAlgorithm::OneByOne, MembershipAlgorithm::Joint] {
         let config = RaftConfig { membership_change_method: changes, ..base.clone() };
-        let options = Options {
+        let options = HuntOptions {
             seeds: testing::seeds(200),
             mix: mix.clone(),
-            judge: checker.clone(),
+            checker: checker.clone(),
             jobs: 2,
-            ..Options::default()
+            ..HuntOptions::default()
         };
         let failure = find_failure(&cluster("AB", config), &options);
         assert_eq!(failure.map(|failure| (failure.seed, failure.shrunk_broken)), None, "{changes:?}");
@@ -412,19 +446,19 @@ fn two_servers_whose_members_change_recover() {
 }
 
 fn leader() -> Target {
-    Target::Role { role: "leader".to_owned(), nth: 0 }
+    Target::Role { role: "leader".to_owned(), index: 0 }
 }
 
 #[test]
 fn a_cluster_that_does_not_recover_is_found() {
-    let checker = Judge { live: Some(Span::from_secs(4)), ..Judge::default() };
+    let checker = RunChecker { recovery_time: Some(Span::from_secs(4)), ..RunChecker::default() };
     let mut scenario = cluster("ABC", RaftConfig::default());
     scenario.script = vec![action_at(2_000, Action::Isolate(server('A'))), action_at(5_000, Action::HealAll)];
-    assert_eq!(checker.judge(&scenario).expect("the scenario is valid").broken, None);
+    assert_eq!(checker.check(&scenario).expect("the scenario is valid").broken, None);
     // Loss in the scenario's own network is permanent, although the script counts as healed.
     scenario.network.quality.loss = sim::Share(1_000_000);
-    let broken = checker.judge(&scenario).expect("the scenario is valid").broken.expect("every message is lost");
-    assert_eq!(broken.promise, checker::LEADS_AGAIN);
+    let broken = checker.check(&scenario).expect("the scenario is valid").broken.expect("every message is lost");
+    assert_eq!(broken.promise, checker::LEADER_AFTER_FAULTS);
 }
 
 #[test]
@@ -436,26 +470,30 @@ fn a_run_that_hits_a_limit_is_reported_as_stopped_and_not_as_broken() {
     let scenario = Scenario { network: slow, until: secs(20), ..cluster(&"x".repeat(100), config) };
     let nodes = (0..100).map(|id| format!("n{id}")).collect();
     let scenario = Scenario { nodes, ..scenario };
-    let checker = Judge { live: Some(Span::from_secs(5)), ..Judge::default() };
-    let verdict = checker.judge(&scenario).expect("the scenario is valid");
+    let checker = RunChecker { recovery_time: Some(Span::from_secs(5)), ..RunChecker::default() };
+    let verdict = checker.check(&scenario).expect("the scenario is valid");
     let stop = verdict.stopped.expect("the heartbeats flood the network");
     assert_eq!(verdict.broken, None);
-    assert_eq!(stop.why, sim::Limit::MessagesInFlight.to_string());
-    assert!(verdict.simulated < secs(20) && stop.at == verdict.simulated, "{stop}");
-    let options = Options { seeds: 3..5, faults: 0, until: secs(20), ..Options::default() };
-    let Outcome::Clean(stats) = hunt(&scenario, &options, |_| {}).expect("the scenario is valid") else {
+    assert_eq!(stop.reason, sim::Limit::MessagesInFlight.to_string());
+    assert!(verdict.simulated_until < secs(20) && stop.at == verdict.simulated_until, "{stop}");
+    let options = HuntOptions { seeds: 3..5, faults_max: 0, until: secs(20), ..HuntOptions::default() };
+    let HuntOutcome::Clean(stats) = hunt(&scenario, &options, |_| {}).expect("the scenario is valid") else {
         panic!("no promise should be broken")
     };
-    assert_eq!(stats.stopped.map(|stopped| (stopped.runs, stopped.seed)), Some((2, 3)));
+    assert_eq!(stats.stopped.map(|stopped| (stopped.run_count, stopped.first_seed)), Some((2, 3)));
 }
 
 /// The failure needs only two of many actions: a crash of A, and a cut of any of B's links.
 #[test]
 fn shrinking_keeps_only_the_needed_actions_at_round_times() {
-    let mut noisy = stage(&cluster("ABCDE", RaftConfig::default()), 3, &Options { faults: 80, ..Options::default() });
-    let crash = Scheduled { at: Time(12_345_678), by: By::Lesson, action: Action::Crash(server('A')) };
+    let mut noisy = with_random_faults(
+        &cluster("ABCDE", RaftConfig::default()),
+        3,
+        &HuntOptions { faults_max: 80, ..HuntOptions::default() },
+    );
+    let crash = Scheduled { at: Time(12_345_678), by: Initiator::Lesson, action: Action::Crash(server('A')) };
     let groups = vec![vec![server('A'), server('C')], vec![server('B'), server('D'), server('E')]];
-    let partition = Scheduled { at: Time(20_543_210), by: By::Lesson, action: Action::Partition { groups } };
+    let partition = Scheduled { at: Time(20_543_210), by: Initiator::Lesson, action: Action::Partition { groups } };
     noisy.script.extend([crash, partition]);
     noisy.script.sort_by_key(|scheduled| scheduled.at);
 
@@ -477,14 +515,17 @@ fn shrinking_keeps_only_the_needed_actions_at_round_times() {
     assert_eq!(script.len(), 2, "{script:#?}");
     assert!(script.iter().all(|scheduled| scheduled.at.0.is_multiple_of(100_000)), "{script:#?}");
     assert!(script.iter().any(|scheduled| scheduled.action == Action::Crash(server('A'))), "{script:#?}");
-    assert!(script.iter().any(|scheduled| matches!(scheduled.action, Action::Cut { both: false, .. })), "{script:#?}");
+    assert!(
+        script.iter().any(|scheduled| matches!(scheduled.action, Action::Cut { both_ways: false, .. })),
+        "{script:#?}"
+    );
     assert_eq!((shrunk.scenario.nodes.len(), shrunk.scenario.clients.len()), (2, 0));
     assert_eq!(shrunk.scenario.until, script[1].at);
 }
 
 #[test]
 fn shrinking_respects_its_budget_and_leaves_a_passing_scenario_unchanged() {
-    let noisy = stage(&cluster("ABCDE", RaftConfig::default()), 3, &Options::default());
+    let noisy = with_random_faults(&cluster("ABCDE", RaftConfig::default()), 3, &HuntOptions::default());
     let mut run_count = 0;
     let shrunk = shrink(&noisy, 5, &mut |scenario| {
         run_count += 1;

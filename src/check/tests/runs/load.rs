@@ -1,13 +1,13 @@
 //! Hunts in services under load. Every broken rule is caught, and the correct system survives.
 
-use check::hunt::{Judge, Options, Outcome, hunt};
+use check::hunt::{HuntOptions, HuntOutcome, RunChecker, hunt};
 use model::testing::{self, client};
 use protocol_load::{
     BalancingPolicy, BrokenLoadRules, CacheConfig, CallConfig, HealthCheck, LoadConfig, QueueOrder, ServiceTime, Tier,
     Workload,
 };
 use registry::{ProtocolConfig, Scenario};
-use sim::{Latency, Network, ProcessId, Quality, Share, Span, Time};
+use sim::{Latency, LinkQuality, Network, ProcessId, Share, Span, Time};
 
 fn ms(ms: u64) -> Span {
     Span::from_millis(ms)
@@ -69,7 +69,7 @@ fn tiers(broken_rules: BrokenLoadRules) -> Scenario {
         max_queue_wait: Some(ms(150)),
         ..Tier::default()
     };
-    let quality = Quality {
+    let quality = LinkQuality {
         latency: Latency::Uniform(ms(1), ms(5)),
         loss: Share(0),
         duplication: Share(0),
@@ -82,16 +82,23 @@ fn tiers(broken_rules: BrokenLoadRules) -> Scenario {
     Scenario { seed: 0, network, ..testing::scenario(protocol, ["F", "S", "T", "DB"], clients, Time(30_000_000)) }
 }
 
-fn options(seeds: u64, promise: Option<&str>) -> Options {
-    let checker = Judge { promise: promise.map(str::to_owned), ..Judge::default() };
-    Options { seeds: 0..seeds, until: Time(30_000_000), jobs: 1, shrink_runs: 60, judge: checker, ..Options::default() }
+fn options(seeds: u64, promise: Option<&str>) -> HuntOptions {
+    let checker = RunChecker { only_promise: promise.map(str::to_owned), ..RunChecker::default() };
+    HuntOptions {
+        seeds: 0..seeds,
+        until: Time(30_000_000),
+        jobs: 1,
+        shrink_runs_max: 60,
+        checker,
+        ..HuntOptions::default()
+    }
 }
 
 #[test]
 fn the_correct_system_keeps_its_promises() {
     match hunt(&tiers(BrokenLoadRules::default()), &options(300, None), |_| {}).unwrap() {
-        Outcome::Clean(stats) => assert_eq!(stats.seeds, 300),
-        Outcome::Found(failure) => panic!("seed {}: {:?}", failure.seed, failure.broken),
+        HuntOutcome::Clean(stats) => assert_eq!(stats.seed_count, 300),
+        HuntOutcome::Found(failure) => panic!("seed {}: {:?}", failure.seed, failure.broken),
     }
 }
 
@@ -107,10 +114,10 @@ fn each_broken_rule_is_found_by_the_promise_that_it_breaks() {
         ("One answer", BrokenLoadRules { count_ended_requests: true, ..intact() }),
     ] {
         match hunt(&tiers(rules), &options(30, Some(promise)), |_| {}).unwrap() {
-            Outcome::Clean(_) => panic!("{promise} is not broken"),
-            Outcome::Found(failure) => {
+            HuntOutcome::Clean(_) => panic!("{promise} is not broken"),
+            HuntOutcome::Found(failure) => {
                 assert_eq!(failure.broken.promise, promise);
-                assert!(failure.shrunk.script.len() <= failure.staged.script.len());
+                assert!(failure.shrunk.script.len() <= failure.original.script.len());
             }
         }
     }

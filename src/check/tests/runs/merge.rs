@@ -1,6 +1,6 @@
 //! Hunts in replicas that merge their values. Every broken rule is caught, and the correct protocol survives.
 
-use check::hunt::{Found, Judge, Options};
+use check::hunt::{FailingRun, HuntOptions, RunChecker};
 use model::Op;
 use model::op::OpKind;
 use model::scenario::{ClientConfig, Scheduled};
@@ -8,7 +8,7 @@ use model::testing::{self, writer};
 use model::view::Status;
 use protocol_merge::{CapacityCheck, ListMerge, MergeConfig};
 use registry::{ProtocolConfig, Scenario};
-use sim::{Action, By, ProcessId, Span, Time};
+use sim::{Action, Initiator, ProcessId, Span, Time};
 
 use crate::all_faults::{figure, is_broken, runs_with_all_faults};
 
@@ -26,10 +26,14 @@ fn scenario(configure: fn(&mut MergeConfig)) -> Scenario {
     Scenario { seed: 0, ..testing::scenario(ProtocolConfig::Merge(config), "ABC".chars(), clients, END) }
 }
 
-fn hunt_with(configure: fn(&mut MergeConfig), promise: Option<&str>, seeds: u64) -> Option<Found> {
-    let checker = Judge { promise: promise.map(str::to_owned), live: Some(Span::from_secs(4)), ..Judge::default() };
+fn hunt_with(configure: fn(&mut MergeConfig), promise: Option<&str>, seeds: u64) -> Option<FailingRun> {
+    let checker = RunChecker {
+        only_promise: promise.map(str::to_owned),
+        recovery_time: Some(Span::from_secs(4)),
+        ..RunChecker::default()
+    };
     let options =
-        Options { judge: checker, seeds: 0..seeds, until: END, jobs: 2, shrink_runs: 300, ..Options::default() };
+        HuntOptions { checker, seeds: 0..seeds, until: END, jobs: 2, shrink_runs_max: 300, ..HuntOptions::default() };
     crate::common::find_failure(&scenario(configure), &options)
 }
 
@@ -77,7 +81,7 @@ fn after_disk_loss_replicas_converge_and_an_overfull_room_is_reported() {
             Op::Append { key: "visitors".to_owned(), value: "1".to_owned() },
         ];
         let action = Action::Request { to: ProcessId(3 + (index % 3) as u8).into(), op: ops[index % 2].clone() };
-        quiet.script.push(Scheduled { at: Time(index as u64 * 120_000), by: By::Lesson, action });
+        quiet.script.push(Scheduled { at: Time(index as u64 * 120_000), by: Initiator::Lesson, action });
     }
     quiet.clients.iter_mut().for_each(|client| client.op_interval = None);
     for (seed, run) in runs_with_all_faults(&quiet, 60) {

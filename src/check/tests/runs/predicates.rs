@@ -1,6 +1,6 @@
 //! Predicates evaluated on a [`FakeRun`], whose fixed timeline makes each expected finding easy to verify.
 
-use check::{ClaimedRole, Goal, Mark, Predicate, Progress, SpanText};
+use check::{ClaimedRole, Goal, GoalProgress, GoalState, Predicate, SpanText};
 use model::op::OpRecord;
 use model::scenario::Scheduled;
 use model::testing::{ms, put};
@@ -8,7 +8,7 @@ use model::view::{LOG_CELLS_SHOWN, LinkView, Row, RowValue};
 use model::{Op, Outcome, testing};
 use protocol_raft::RaftConfig;
 use registry::{ProtocolConfig, Scenario};
-use sim::{Action, By, EventId, OpId, ProcessId, Span};
+use sim::{Action, EventId, Initiator, OpId, ProcessId, Span};
 
 use crate::fake_run::FakeRun;
 
@@ -31,12 +31,12 @@ fn op(seq: u32, op: Op, invoked: u64, completed: Option<(u64, Outcome)>) -> OpRe
 
 #[track_caller]
 fn assert_finding(run: &FakeRun, at: u64, predicate: &Predicate, holds: bool, description: &str) {
-    let finding = predicate.judge(&mut run.to_run(), ms(at));
-    assert_eq!((finding.holds, finding.found.as_str()), (holds, description), "{predicate}");
-    let negated = Predicate::Not(Box::new(predicate.clone())).judge(&mut run.to_run(), ms(at));
+    let finding = predicate.evaluate(&mut run.to_run(), ms(at));
+    assert_eq!((finding.holds, finding.description.as_str()), (holds, description), "{predicate}");
+    let negated = Predicate::Not(Box::new(predicate.clone())).evaluate(&mut run.to_run(), ms(at));
     assert_eq!(
         negated.holds,
-        finding.known && !holds,
+        finding.is_known && !holds,
         "not ({predicate}): the negation of an unknown result is unknown"
     );
 }
@@ -69,7 +69,7 @@ fn a_node_is_checked_by_role_and_epoch() {
 #[test]
 fn durations_are_measured_only_up_to_the_cursor() {
     let run = &mut FakeRun::default();
-    let two_leaders_for = |lasting| Predicate::LeadersAtOnce { count: 2, lasting: span(lasting) };
+    let two_leaders_for = |duration| Predicate::LeadersAtOnce { count: 2, duration: span(duration) };
     assert_finding(run, 1_400, &two_leaders_for(1), false, "never 2 or more leaders at once");
     assert_finding(
         run,
@@ -99,12 +99,12 @@ fn durations_are_measured_only_up_to_the_cursor() {
         false,
         "2 or more leaders at once for up to 1500 ms, starting at 1500 ms",
     );
-    let no_leader_for = |lasting| Predicate::NoLeaderFor(span(lasting));
+    let no_leader_for = |duration| Predicate::NoLeaderFor(span(duration));
     assert_finding(run, 150, &no_leader_for(150), true, "without a leader for up to 150 ms, starting at 0 ms");
     assert_finding(run, 5_000, &no_leader_for(200), true, "without a leader for up to 200 ms, starting at 0 ms");
     assert_finding(run, 5_000, &no_leader_for(201), false, "without a leader for up to 200 ms, starting at 0 ms");
-    let progress = two_leaders_for(3_000).judge(&mut run.to_run(), ms(2_500)).progress;
-    assert_eq!(progress, Some(check::Meter { got: 1_000_000, wanted: 3_000_000, unit: check::Unit::Micros }));
+    let progress = two_leaders_for(3_000).evaluate(&mut run.to_run(), ms(2_500)).progress;
+    assert_eq!(progress, Some(check::Meter { current: 1_000_000, target: 3_000_000, unit: check::Unit::Micros }));
 }
 
 #[test]
@@ -120,14 +120,14 @@ fn elections_and_crashes_are_counted_up_to_the_cursor() {
 
 #[test]
 fn a_crash_counts_although_the_node_is_up_again_at_the_same_moment() {
-    let by_reader = |action| Scheduled { at: ms(500), by: By::Reader, action };
+    let by_reader = |action| Scheduled { at: ms(500), by: Initiator::Reader, action };
     let script = vec![by_reader(Action::Crash(ProcessId(0).into())), by_reader(Action::Restart(ProcessId(0).into()))];
     let protocol = ProtocolConfig::Raft(RaftConfig::default());
     let scenario = Scenario { script, ..testing::scenario(protocol, "ABC".chars(), Vec::new(), ms(1_000)) };
     let mut run = scenario.start().expect("the scenario is valid");
     let no_crashes = Predicate::CrashesAtMost(0);
-    assert_eq!(no_crashes.judge(&mut run, ms(499)).found, "0 crashes");
-    assert_eq!(no_crashes.judge(&mut run, ms(500)).found, "1 crash");
+    assert_eq!(no_crashes.evaluate(&mut run, ms(499)).description, "0 crashes");
+    assert_eq!(no_crashes.evaluate(&mut run, ms(500)).description, "1 crash");
 }
 
 #[test]
@@ -165,7 +165,7 @@ fn a_log_longer_than_its_view_never_matches() {
     let run = &mut FakeRun::default();
     run.logs[0] = vec![("x = 1", true); LOG_CELLS_SHOWN as usize + 1];
     let log = Predicate::Log { node: "A".into(), terms: vec![1; LOG_CELLS_SHOWN as usize] };
-    assert!(!log.judge(&mut run.to_run(), ms(100)).holds);
+    assert!(!log.evaluate(&mut run.to_run(), ms(100)).holds);
 }
 
 #[test]
@@ -257,7 +257,7 @@ fn availability_is_the_share_of_time_with_a_commit() {
     assert_finding(run, 1_400, &available(Some(51), None), false, half);
     assert_finding(run, 1_400, &available(None, Some(49)), false, half);
     assert_finding(run, 1_400, &available(None, Some(50)), true, half);
-    let no_commit_for = |lasting| Predicate::NoCommitFor(span(lasting));
+    let no_commit_for = |duration| Predicate::NoCommitFor(span(duration));
     assert_finding(run, 1_400, &no_commit_for(1_001), false, "nothing was committed for 1000 ms, starting at 0 ms");
     assert_finding(run, 5_000, &no_commit_for(2_850), true, "nothing was committed for 2850 ms, starting at 1150 ms");
     assert_finding(run, 5_000, &no_commit_for(2_851), false, "nothing was committed for 2850 ms, starting at 1150 ms");
@@ -278,7 +278,7 @@ fn only_answers_count_as_acknowledged() {
     let amid = Predicate::AcknowledgedAmid { leaders: 2, at_least: 1 };
     assert_finding(run, 1_700, &amid, false, "0 operations with 2 or more leaders");
     assert_finding(run, 1_900, &amid, true, "1 operation with 2 or more leaders");
-    let waits = Predicate::Waits { client: "c1".into(), lasting: span(700) };
+    let waits = Predicate::Waits { client: "c1".into(), duration: span(700) };
     assert_finding(run, 1_900, &waits, false, "c1 isn't waiting");
     assert_finding(run, 2_699, &waits, false, "c1 has waited for an answer to x = 4 for 699 ms");
     assert_finding(run, 2_700, &waits, true, "c1 has waited for an answer to x = 4 for 700 ms");
@@ -378,35 +378,35 @@ fn reached_and_lost_goals_stay_decided_until_the_run_is_rewound() {
         Goal::Keep(Predicate::PromisesHold(true)),
     ];
     let mut run = FakeRun::default().to_run();
-    let mut progress = Progress::new(&goals);
+    let mut progress = GoalProgress::new(&goals);
     let mut update_at = |at: u64| {
         run.seek(ms(at));
         progress.update(&goals, &run);
-        let statuses: Vec<Mark> = progress.goals().iter().map(|(status, _)| *status).collect();
-        (statuses, progress.passed(), progress.lost())
+        let statuses: Vec<GoalState> = progress.goals().iter().map(|(status, _)| *status).collect();
+        (statuses, progress.is_passed(), progress.is_lost())
     };
-    assert_eq!(update_at(100), (vec![Mark::Open, Mark::Kept, Mark::Kept], false, false));
-    let lost = Mark::Lost(ms(1_000));
-    assert_eq!(update_at(1_000), (vec![Mark::Open, lost, Mark::Kept], false, true));
-    assert_eq!(update_at(2_000), (vec![Mark::Reached(ms(2_000)), lost, Mark::Kept], false, true));
-    assert_eq!(update_at(4_000), (vec![Mark::Reached(ms(2_000)), lost, Mark::Kept], false, true));
-    assert_eq!(update_at(100), (vec![Mark::Open, Mark::Kept, Mark::Kept], false, false), "rewound");
+    assert_eq!(update_at(100), (vec![GoalState::Open, GoalState::Kept, GoalState::Kept], false, false));
+    let lost = GoalState::Lost(ms(1_000));
+    assert_eq!(update_at(1_000), (vec![GoalState::Open, lost, GoalState::Kept], false, true));
+    assert_eq!(update_at(2_000), (vec![GoalState::Reached(ms(2_000)), lost, GoalState::Kept], false, true));
+    assert_eq!(update_at(4_000), (vec![GoalState::Reached(ms(2_000)), lost, GoalState::Kept], false, true));
+    assert_eq!(update_at(100), (vec![GoalState::Open, GoalState::Kept, GoalState::Kept], false, false), "rewound");
     assert_eq!(
         update_at(3_500),
-        (vec![Mark::Reached(ms(3_500)), Mark::Kept, Mark::Kept], true, false),
+        (vec![GoalState::Reached(ms(3_500)), GoalState::Kept, GoalState::Kept], true, false),
         "the second attempt succeeds"
     );
 }
 
 fn meter(run: &FakeRun, at: u64, predicate: &Predicate) -> Option<(u64, u64)> {
-    predicate.judge(&mut run.to_run(), ms(at)).progress.map(|meter| (meter.got, meter.wanted))
+    predicate.evaluate(&mut run.to_run(), ms(at)).progress.map(|meter| (meter.current, meter.target))
 }
 
 #[test]
 fn a_gap_without_commits_counts_as_progress_only_while_it_lasts() {
     let run = &mut FakeRun::default();
     run.commits = vec![ms(1_000), ms(4_000)];
-    let no_commit_for = |lasting| Predicate::NoCommitFor(span(lasting));
+    let no_commit_for = |duration| Predicate::NoCommitFor(span(duration));
     assert_eq!(meter(run, 3_500, &no_commit_for(3_200)), Some((2_500_000, 3_200_000)));
     assert_eq!(meter(run, 4_500, &no_commit_for(3_200)), Some((500_000, 3_200_000)));
     assert_eq!(meter(run, 4_500, &no_commit_for(3_000)), Some((3_000_000, 3_000_000)));

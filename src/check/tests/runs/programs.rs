@@ -1,6 +1,6 @@
 //! Hunts in services that run small programs. Every broken rule is caught, and the correct system survives.
 
-use check::hunt::{Found, Judge, Options};
+use check::hunt::{FailingRun, HuntOptions, RunChecker};
 use model::scenario::ClientConfig;
 use model::testing::{self, writer};
 use protocol_programs::{Isolation, ProgramVersion, ProgramsConfig, ServiceConfig};
@@ -55,10 +55,14 @@ fn scenario(configure: fn(&mut ProgramsConfig)) -> Scenario {
     Scenario { seed: 0, ..testing::scenario(ProtocolConfig::Programs(config), nodes, clients, END) }
 }
 
-fn hunt_with(configure: fn(&mut ProgramsConfig), promise: Option<&str>, seeds: u64) -> Option<Found> {
-    let checker = Judge { promise: promise.map(str::to_owned), live: Some(Span::from_secs(6)), ..Judge::default() };
+fn hunt_with(configure: fn(&mut ProgramsConfig), promise: Option<&str>, seeds: u64) -> Option<FailingRun> {
+    let checker = RunChecker {
+        only_promise: promise.map(str::to_owned),
+        recovery_time: Some(Span::from_secs(6)),
+        ..RunChecker::default()
+    };
     let options =
-        Options { judge: checker, seeds: 0..seeds, until: END, jobs: 2, shrink_runs: 300, ..Options::default() };
+        HuntOptions { checker, seeds: 0..seeds, until: END, jobs: 2, shrink_runs_max: 300, ..HuntOptions::default() };
     crate::common::find_failure(&scenario(configure), &options)
 }
 

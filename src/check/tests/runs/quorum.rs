@@ -2,14 +2,14 @@
 
 use check::ClientHistory;
 use check::history::{Level, Verdict};
-use check::hunt::{Judge, Mix, Options, stage};
+use check::hunt::{FaultMix, HuntOptions, RunChecker, with_random_faults};
 use model::Op;
 use model::op::OpKind;
 use model::scenario::{ClientConfig, Scheduled};
 use model::testing::{self, action_at, get, ms, put};
 use protocol_quorum::{BrokenQuorumRules, QuorumConfig, Versioning};
 use registry::{ProtocolConfig, Run, Scenario};
-use sim::{Action, Change, Latency, Network, Pick, ProcessId, Span, Target};
+use sim::{Action, Latency, LinkOverride, MessageSelector, Network, ProcessId, Span, Target};
 
 use crate::common::find_failure;
 
@@ -33,7 +33,7 @@ fn cluster(servers: &str, clients: &str, config: QuorumConfig) -> Scenario {
 /// Sets a fixed latency in both directions.
 fn set_latency(scenario: &mut Scenario, a: char, b: char, latency: u64) {
     let latency = Latency::Fixed(Span::from_millis(latency));
-    let change = Change { latency: Some(latency), ..Change::default() };
+    let change = LinkOverride { latency: Some(latency), ..LinkOverride::default() };
     scenario.network.links.extend([(server(a), server(b), change), (server(b), server(a), change)]);
 }
 
@@ -49,8 +49,8 @@ fn run_to_end(scenario: &Scenario) -> Run {
 }
 
 fn is_linearizable(run: &Run) -> bool {
-    let history = ClientHistory::of(&run.op_history(), run.end_time(), &|id| id.0.to_string());
-    let report = history.judge(&[Level::Linearizable]).expect("the history is short enough to check");
+    let history = ClientHistory::from_records(&run.op_history(), run.end_time(), &|id| id.0.to_string());
+    let report = history.check(&[Level::Linearizable]).expect("the history is short enough to check");
     match report.verdict(Level::Linearizable).expect("that level was checked") {
         Verdict::Holds => true,
         Verdict::Fails(_) => false,
@@ -103,13 +103,13 @@ fn later_read_sees_less(config: QuorumConfig, later: u64) -> Scenario {
     set_latency(&mut scenario, 'B', 'C', 50);
     set_latency(&mut scenario, 'A', 'C', 100);
     let delay = |to| {
-        let selector = Pick::Fitting {
+        let selector = MessageSelector::Matching {
             kind: Some("write".into()),
             from: Some(Target::Process(server('A'))),
             to: Some(Target::Process(server(to))),
-            nth: 0,
+            index: 0,
         };
-        action_at(111, Action::DelayMessage { pick: selector, by: Span::from_secs(1) })
+        action_at(111, Action::DelayMessage { selector, delay: Span::from_secs(1) })
     };
     let reads = [request_at(200, 3, 2, get()), request_at(later, 3, 3, get())];
     scenario.script = [request_at(100, 3, 1, put("1")), delay('B'), delay('C')].into_iter().chain(reads).collect();
@@ -179,9 +179,9 @@ fn configs() -> Vec<QuorumConfig> {
     ]
 }
 
-fn options(seeds: u64, promise: Option<&str>) -> Options {
-    let checker = Judge { promise: promise.map(str::to_owned), ..Judge::default() };
-    Options { seeds: 0..seeds, until: ms(15_000), judge: checker, jobs: 2, ..Options::default() }
+fn options(seeds: u64, promise: Option<&str>) -> HuntOptions {
+    let checker = RunChecker { only_promise: promise.map(str::to_owned), ..RunChecker::default() };
+    HuntOptions { seeds: 0..seeds, until: ms(15_000), checker, jobs: 2, ..HuntOptions::default() }
 }
 
 #[test]
@@ -254,7 +254,8 @@ fn anti_entropy_makes_idle_replicas_converge() {
                     client.op_interval = None;
                 }
                 scenario.until = ms(15_000);
-                let mut faulty = stage(&scenario, seed, &Options { mix: Mix::default(), ..options(1, None) });
+                let mut faulty =
+                    with_random_faults(&scenario, seed, &HuntOptions { mix: FaultMix::default(), ..options(1, None) });
                 faulty.until = ms(until);
                 let run = run_to_end(&faulty);
                 let has_converged = replica_values(&run)
@@ -279,10 +280,10 @@ fn a_hunt_for_liveness_reads_acknowledged_writes_back_although_no_server_keeps_a
     let write = Action::Request { to: ProcessId(3).into(), op: put("x") };
     scenario.script = vec![action_at(100, write), action_at(1_000, Action::HealAll)];
     let broken = |within| {
-        let checker = Judge { live: Some(Span::from_millis(within)), ..Judge::default() };
-        checker.judge(&scenario).unwrap().broken.map(|broken| broken.promise)
+        let checker = RunChecker { recovery_time: Some(Span::from_millis(within)), ..RunChecker::default() };
+        checker.check(&scenario).unwrap().broken.map(|broken| broken.promise)
     };
     assert_eq!(broken(1_000), None);
     // A read takes four messages of 10 ms.
-    assert_eq!(broken(20).as_deref(), Some(check::hunt::checker::READS_AGAIN));
+    assert_eq!(broken(20).as_deref(), Some(check::hunt::checker::READS_AFTER_FAULTS));
 }

@@ -1,6 +1,6 @@
 //! Hunts in a two-region service. Every broken rule is caught, and the correct service survives.
 
-use check::hunt::{Found, Kind, Mix, Options};
+use check::hunt::{FailingRun, FaultKind, FaultMix, HuntOptions};
 use model::op::OpKind;
 use model::scenario::ClientConfig;
 use model::testing::{self, writer};
@@ -39,8 +39,8 @@ fn always_available() -> RegionsConfig {
     }
 }
 
-fn hunt_with(config: RegionsConfig, seeds: u64, mix: Mix) -> Option<Found> {
-    let options = Options { seeds: 0..seeds, mix, until: Time(20_000_000), jobs: 2, ..Options::default() };
+fn hunt_with(config: RegionsConfig, seeds: u64, mix: FaultMix) -> Option<FailingRun> {
+    let options = HuntOptions { seeds: 0..seeds, mix, until: Time(20_000_000), jobs: 2, ..HuntOptions::default() };
     crate::common::find_failure(&shop(config), &options)
 }
 
@@ -62,7 +62,7 @@ fn the_correct_service_survives_the_default_faults() {
         ("refusing, with tokens", relaying(SessionMode::CausalToken, refusing())),
         ("read at home", RegionsConfig { home_node_override: Some(ProcessId(0)), ..read_at_home(always_available()) }),
     ] {
-        let failure = hunt_with(config, testing::seeds(40).end, Mix::default());
+        let failure = hunt_with(config, testing::seeds(40).end, FaultMix::default());
         assert_eq!(failure.map(|failure| (failure.seed, failure.shrunk_broken, failure.shrunk.script)), None, "{name}");
     }
 }
@@ -72,8 +72,16 @@ fn each_broken_rule_is_found() {
     let token = || RegionsConfig { session_mode: SessionMode::CausalToken, ..always_available() };
     let broken = |base, broken_rules| RegionsConfig { broken_rules, ..base };
     let rules = BrokenRegionsRules::default;
-    let network_faults =
-        || Mix::of([Kind::Partition, Kind::PartitionOneWay, Kind::Cut, Kind::Isolate, Kind::Shape, Kind::Request]);
+    let network_faults = || {
+        FaultMix::from_kinds([
+            FaultKind::Partition,
+            FaultKind::PartitionOneWay,
+            FaultKind::Cut,
+            FaultKind::Isolate,
+            FaultKind::Shape,
+            FaultKind::Request,
+        ])
+    };
     for (promise, config) in [
         (
             "Stock never below zero",

@@ -1,6 +1,6 @@
 //! An untraced run has the same violations and the same history as a traced one.
 
-use check::hunt::Judge;
+use check::hunt::RunChecker;
 use model::screening::ScreeningQuery;
 use registry::{ProtocolConfig, random};
 
@@ -21,7 +21,7 @@ fn random_runs_of_every_protocol_have_the_same_violation_and_the_same_history() 
             assert_eq!(screening.violation, traced_violations.min_by_key(|(_, at, _)| *at), "{name} {number}");
             match screening.violation {
                 Some((promise, ..)) => {
-                    assert_eq!(Judge::default().judge(&scenario).unwrap().broken.unwrap().promise, promise);
+                    assert_eq!(RunChecker::default().check(&scenario).unwrap().broken.unwrap().promise, promise);
                     violation_count += 1;
                 }
                 None => {

@@ -24,7 +24,7 @@ pub(crate) struct Options {
 pub(super) fn run(options: &Options) -> Result<(), CliError> {
     let repair = load_repair(&options.repair)?;
     let script = match &options.script {
-        Some(path) => course::saved::text(path).map_err(|problem| CliError::from_problems(&[problem]))?,
+        Some(path) => course::text_file::read(path).map_err(|problem| CliError::from_problems(&[problem]))?,
         None => repair.exercise.script.clone(),
     };
     let result = repair.attack_and_warn(&script, options.runs, &mut |warning| match warning.line {

@@ -50,26 +50,26 @@ fn select_pages<'a>(course: &'a Course, lesson_id: Option<&str>) -> Result<Vec<&
 /// Prints the false claims, then any warnings and advice, then the totals.
 fn verify(course: &Course, pages: &[&Page], options: &Options) -> Result<(), CliError> {
     let mut report = claims::replay_pages(pages.iter().copied());
-    let mut problems = course::whole::missing(course);
+    let mut problems = course::teaching_warnings(course);
     if options.lesson.is_some() {
         problems.retain(|problem| pages.iter().any(|page| page.file == problem.file));
     } else {
         let repairs = course.repairs.iter().filter(|repair| !repair.file.starts_with("(stock)"));
-        report.add(claims::replay_repairs(repairs));
+        report.merge(claims::replay_repairs(repairs));
     }
 
-    for failure in &report.failed {
+    for failure in &report.failures {
         output::println(failure);
     }
     // `cargo xtask test` parses this line.
-    let totals = format!("{} claims replayed, {} false", report.replayed, report.failed.len());
-    if options.strict && !problems.is_empty() && report.failed.is_empty() {
+    let totals = format!("{} claims replayed, {} false", report.replayed_count, report.failures.len());
+    if options.strict && !problems.is_empty() && report.failures.is_empty() {
         output::println(totals);
         return Err(CliError::from_problems(&problems));
     }
     print_warnings_and_advice(course, &problems, options);
     output::println(totals);
-    if !report.failed.is_empty() {
+    if !report.failures.is_empty() {
         return Err(CliError("use `cutset run FILE#LAB` to see what happens, then fix the lab or the claim".into()));
     }
     Ok(())
@@ -92,16 +92,16 @@ fn print_warnings_and_advice(course: &Course, problems: &[course::Problem], opti
 /// Prints the claims that depend on the seed but aren't marked `by_luck`, and those that are marked needlessly.
 fn verify_with_other_seeds(pages: Vec<&Page>, seeds: SeedRange) -> Result<(), CliError> {
     let report = claims::replay_with_seeds(pages, &seeds.into());
-    for failure in &report.failed {
+    for failure in &report.failures {
         output::println(failure);
     }
     output::println(format_args!(
         "Claims tried with each seed: {}. Marked `by_luck`: {}. To fix: {}.",
-        report.judged,
-        report.excused,
-        report.failed.len()
+        report.checked_count,
+        report.by_luck_count,
+        report.failures.len()
     ));
-    if !report.failed.is_empty() {
+    if !report.failures.is_empty() {
         return Err(CliError("make each of these hold with every seed, or correct its `by_luck`".into()));
     }
     Ok(())

@@ -7,16 +7,16 @@ mod attack;
 mod check;
 mod claims;
 mod hunt;
+#[cfg(feature = "finish")]
+mod own_course;
 mod poster;
+mod prerender;
 mod run;
 mod serve;
 
 use std::process::ExitCode;
 
 use crate::error::CliError;
-#[cfg(feature = "finish")]
-use crate::own_course;
-use crate::prerender;
 
 /// Serve, write and test an interactive course on distributed systems
 #[derive(Debug, clap::Parser)]

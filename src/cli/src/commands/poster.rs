@@ -18,7 +18,7 @@ pub(super) fn run(options: &Options) -> Result<(), CliError> {
     output::println(format_args!("<svg width=\"0\" height=\"0\" class=\"vh\" aria-hidden=\"true\">{icons}</svg>"));
     output::println(viz::render_shared_templates().into_string());
     output::println(viz::render_poster(&lab, &lesson_text, &mut run, viz::LessonMarkup::default()));
-    if let Err(early_stop) = check::stop::reach(&mut run, lab.poster) {
+    if let Err(early_stop) = check::stop::try_seek(&mut run, lab.poster) {
         output::eprintln(format_args!("lab {}: its poster is at {}, but {early_stop}", lab.id, lab.poster));
     }
     Ok(())

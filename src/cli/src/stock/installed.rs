@@ -17,17 +17,17 @@ const SKIPPED_DIRS: [&str; 5] = [".git", ".tools", "dist", "node_modules", "targ
 
 /// The folders in which the stock site is built and kept.
 #[derive(Clone, Debug)]
-pub(crate) struct InstalledCourse {
+pub(crate) struct InstalledSite {
     source_dir: PathBuf,
     site_dir: PathBuf,
     /// The copy of the source to build in, or `None` to build in `source_dir` itself.
     build_dir: Option<PathBuf>,
 }
 
-impl InstalledCourse {
+impl InstalledSite {
     /// Returns the folders for the running program.
-    pub(crate) fn here() -> Self {
-        Self::new(&super::project(), user_cache_dir())
+    pub(crate) fn locate() -> Self {
+        Self::new(&super::source_root(), user_cache_dir())
     }
 
     /// Uses a cache folder per revision for Cargo's checkouts. Any other source tree is built in place.
@@ -43,12 +43,12 @@ impl InstalledCourse {
     }
 
     /// Returns the site's folder, if the site has been built.
-    pub(crate) fn site(&self) -> Option<&Path> {
+    pub(crate) fn built_dir(&self) -> Option<&Path> {
         self.site_dir.join("index.html").is_file().then_some(&self.site_dir)
     }
 
     /// Returns an error that explains how to get the site built.
-    pub(crate) fn missing(&self) -> CliError {
+    pub(crate) fn not_built_error(&self) -> CliError {
         CliError(if self.source_dir.is_dir() {
             "There is no course to serve yet.\n\
              `cutset serve --build` builds it once, in about ten minutes, and then serves it"
@@ -64,11 +64,11 @@ impl InstalledCourse {
 
     /// Builds the site, resuming an interrupted build if there is one.
     pub(crate) fn build_if_missing(&self) -> Result<(), CliError> {
-        if self.site().is_some() {
+        if self.built_dir().is_some() {
             return Ok(());
         }
         if !self.source_dir.is_dir() {
-            return Err(self.missing());
+            return Err(self.not_built_error());
         }
         require_build_tools(&env::var_os("PATH").unwrap_or_default())?;
         match &self.build_dir {
@@ -84,7 +84,7 @@ impl InstalledCourse {
         fs::create_dir_all(builds_root).map_err(to_cli_error)?;
         let _lock = acquire_build_lock(&builds_root.with_extension("lock")).map_err(to_cli_error)?;
         // Another process may have built the site while this one waited.
-        if self.site().is_some() {
+        if self.built_dir().is_some() {
             return Ok(());
         }
         if !build_dir.is_dir() {
@@ -191,7 +191,7 @@ mod tests {
     use super::*;
 
     /// Creates a source tree where `cargo install --git` would put it, with the cache under the same root.
-    fn create_cargo_checkout(root: &Path, revision: &str) -> InstalledCourse {
+    fn create_cargo_checkout(root: &Path, revision: &str) -> InstalledSite {
         let source = root.join("home/git/checkouts/course-0123/").join(revision);
         for file in
             ["Cargo.toml", "content/lesson.md", ".cargo/config.toml", ".git/HEAD", "target/old", "dist/index.html"]
@@ -200,7 +200,7 @@ mod tests {
             fs::create_dir_all(path.parent().unwrap()).unwrap();
             fs::write(path, revision).unwrap();
         }
-        InstalledCourse::new(&source, Some(root.join("cache")))
+        InstalledSite::new(&source, Some(root.join("cache")))
     }
 
     fn list_names(folder: &Path) -> Vec<String> {
@@ -212,10 +212,10 @@ mod tests {
     #[test]
     fn an_interrupted_build_resumes_and_is_not_served_until_it_finishes() {
         let root = tempfile::tempdir().unwrap();
-        let site_build = create_cargo_checkout(root.path(), "a1b2c3d");
-        let build_dir = site_build.build_dir.clone().unwrap();
+        let installed = create_cargo_checkout(root.path(), "a1b2c3d");
+        let build_dir = installed.build_dir.clone().unwrap();
         let copied = RefCell::new(Vec::new());
-        let interrupted = site_build.build_in(&build_dir, |_| {
+        let interrupted = installed.build_in(&build_dir, |_| {
             copied.replace(list_names(&build_dir));
             fs::create_dir(build_dir.join("dist")).unwrap();
             fs::write(build_dir.join("dist/index.html"), "half").unwrap();
@@ -223,18 +223,18 @@ mod tests {
         });
         assert_eq!(interrupted, Err(CliError("interrupted".into())));
         assert_eq!(copied.take(), [".cargo", "Cargo.toml", "content"], "only the source is copied");
-        assert_eq!(site_build.site(), None, "a half-built site isn't served");
+        assert_eq!(installed.built_dir(), None, "a half-built site isn't served");
 
-        let resumed = site_build.build_in(&build_dir, |_| {
+        let resumed = installed.build_in(&build_dir, |_| {
             assert_eq!(fs::read_to_string(build_dir.join("dist/index.html")).unwrap(), "half", "earlier work is kept");
             fs::write(build_dir.join("dist/index.html"), "whole").unwrap();
             Ok(())
         });
         assert_eq!(resumed, Ok(()));
-        let site = site_build.site().expect("the site is built");
+        let site = installed.built_dir().expect("the site is built");
         assert_eq!(fs::read_to_string(site.join("index.html")).unwrap(), "whole");
         assert!(!build_dir.exists(), "the build folder is removed");
-        assert_eq!(site_build.build_in(&build_dir, |_| panic!("a finished site must not be rebuilt")), Ok(()));
+        assert_eq!(installed.build_in(&build_dir, |_| panic!("a finished site must not be rebuilt")), Ok(()));
     }
 
     #[test]
@@ -250,20 +250,20 @@ mod tests {
             fs::write(new_build_dir.join("dist/index.html"), "new").map_err(|error| CliError(error.to_string()))
         })
         .unwrap();
-        assert_eq!(old.site(), None);
-        assert!(new.site().is_some());
+        assert_eq!(old.built_dir(), None);
+        assert!(new.built_dir().is_some());
     }
 
     #[test]
     fn an_ordinary_checkout_is_built_in_place() {
         let root = tempfile::tempdir().unwrap();
-        let site_build = InstalledCourse::new(root.path(), Some(root.path().join("cache")));
-        assert_eq!((site_build.build_dir.as_deref(), site_build.site()), (None, None));
-        assert!(site_build.missing().to_string().contains("`cutset serve --build` builds it"));
+        let installed = InstalledSite::new(root.path(), Some(root.path().join("cache")));
+        assert_eq!((installed.build_dir.as_deref(), installed.built_dir()), (None, None));
+        assert!(installed.not_built_error().to_string().contains("`cutset serve --build` builds it"));
         fs::create_dir(root.path().join("dist")).unwrap();
         fs::write(root.path().join("dist/index.html"), "").unwrap();
-        assert_eq!(site_build.site(), Some(&*root.path().join("dist")));
-        let gone = InstalledCourse::new(&root.path().join("gone"), None);
+        assert_eq!(installed.built_dir(), Some(&*root.path().join("dist")));
+        let gone = InstalledSite::new(&root.path().join("gone"), None);
         assert!(gone.build_if_missing().unwrap_err().to_string().contains("Install this program again"));
     }
 

@@ -11,17 +11,17 @@ use std::path::{Path, PathBuf};
 use course::{Course, ReadCache, Stock};
 
 use crate::error::CliError;
-use embedded::Embedded;
+use embedded::EmbeddedFiles;
 
 /// Returns the source files of the stock course.
 pub(crate) fn lessons() -> Stock {
-    let Some(sources) = Embedded::sources() else { return Stock::read(&project().join("content")) };
+    let Some(sources) = EmbeddedFiles::sources() else { return Stock::read(&source_root().join("content")) };
     let files = sources.files(|path| path.starts_with("content/"));
     files
         .into_iter()
         .filter_map(|(path, bytes)| {
             let relative_path = path.strip_prefix("content/")?.to_owned();
-            let text = course::saved::text_of(&path, bytes.into_owned()).ok()?;
+            let text = course::text_file::decode(&path, bytes.into_owned()).ok()?;
             Some((relative_path, text))
         })
         .collect()
@@ -29,7 +29,7 @@ pub(crate) fn lessons() -> Stock {
 
 /// Reads the course in `dir`, including any stock lessons that it lists.
 pub(crate) fn read_course(dir: &Path) -> Result<Course, CliError> {
-    check_is_course(dir)?;
+    require_course(dir)?;
     Course::read_cached(dir, &lessons(), &mut ReadCache::default())
         .map_err(|problems| CliError::from_problems(&problems))
 }
@@ -39,7 +39,7 @@ pub(crate) fn is_course(dir: &Path) -> bool {
 }
 
 /// Fails unless `dir` has a course. The error suggests a nearby course, if there is one.
-pub(crate) fn check_is_course(dir: &Path) -> Result<(), CliError> {
+pub(crate) fn require_course(dir: &Path) -> Result<(), CliError> {
     if is_course(dir) {
         return Ok(());
     }
@@ -53,7 +53,7 @@ pub(crate) fn check_is_course(dir: &Path) -> Result<(), CliError> {
 }
 
 /// Returns the root of the source tree that this program was compiled from. It may no longer exist.
-pub(crate) fn project() -> PathBuf {
+pub(crate) fn source_root() -> PathBuf {
     let root = Path::new(env!("CARGO_MANIFEST_DIR")).ancestors().nth(2);
     root.expect("this crate is in src/cli").to_owned()
 }

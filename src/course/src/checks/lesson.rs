@@ -28,18 +28,20 @@ fn check_lab_sizes(page: &Page, file: Location<'_>) {
 
 fn check_recall_order(page: &Page, file: Location<'_>, lesson_number: u32, index: &CourseIndex) {
     for recall in &page.recalls {
-        let Some(recalled) = index.lessons.get(&recall.from) else { continue };
+        let Some(recalled) = index.lessons.get(&recall.lesson) else { continue };
         if recalled.number >= lesson_number && recalled.number > 1 {
             let help = "ask about an earlier one; only lesson 1 may ask about itself";
-            file.with_line(recall.line).error(format!("`{}` does not come before this lesson", recall.from), help);
+            file.with_line(recall.line).error(format!("`{}` does not come before this lesson", recall.lesson), help);
         }
     }
 }
 
 /// Reports spellings that the glossary forbids, except in fenced blocks and in links' addresses.
 fn check_spelling(markdown: Snippet<'_>, terms: &[Term]) {
-    let forbidden: Vec<(String, &Term)> =
-        terms.iter().flat_map(|term| term.not.iter().map(move |form| (form.to_lowercase(), term))).collect();
+    let forbidden: Vec<(String, &Term)> = terms
+        .iter()
+        .flat_map(|term| term.forbidden_forms.iter().map(move |form| (form.to_lowercase(), term)))
+        .collect();
     let mut is_in_fence = false;
     for line in markdown.lines() {
         if line.text.trim_start().starts_with("```") {

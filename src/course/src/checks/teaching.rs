@@ -6,7 +6,7 @@
 use core::ops::RangeInclusive;
 
 use crate::problem::{Diagnostics, Location, Problem, ProblemKind, sort_by_location};
-use crate::types::{Course, Incident, LabBlock, Lesson, Meta, Origin, Page, Predict};
+use crate::types::{Course, Incident, LabBlock, Lesson, Meta, Origin, Page, Prediction};
 
 const LABS_MIN: usize = 3;
 const PREDICTIONS_MIN: usize = 2;
@@ -38,10 +38,10 @@ fn check_lesson(lesson: &Lesson, course: &Course, file: Location<'_>) {
     for block in page.labs() {
         check_lab(block, file.with_line(block.line));
     }
-    for prediction in page.predicts() {
+    for prediction in page.predictions() {
         check_answer_is_backed(prediction, page, file.with_line(prediction.line));
     }
-    for unsourced in &page.bare {
+    for unsourced in &page.unsourced_numbers {
         file.with_line(unsourced.line).advise(
             format!("no lab of this page has the number {}, and its paragraph names no source", unsourced.number),
             "have it computed ({{…}}), link its source, or leave it out",
@@ -78,7 +78,7 @@ fn check_incident(lesson: &Lesson, file: Location<'_>) {
 }
 
 fn check_contents(page: &Page, file: Location<'_>) {
-    if page.real_systems == 0 {
+    if page.real_system_count == 0 {
         file.advise("no real system is named", "add a `real` block");
     }
     if page.labs().all(|block| block.lab.challenge.is_none()) {
@@ -95,15 +95,15 @@ fn check_contents(page: &Page, file: Location<'_>) {
     if recall_count < RECALLS_MIN {
         file.advise(format!("too few questions about earlier lessons: {recall_count}"), "write three `recall` blocks");
     }
-    let prediction_count = page.predicts().count();
+    let prediction_count = page.predictions().count();
     if prediction_count < PREDICTIONS_MIN {
         file.advise(
             format!("too few questions before a lab: {prediction_count}"),
             "write at least two `predict` blocks",
         );
     }
-    if !WORD_COUNT.contains(&page.words) {
-        file.advise(format!("words of prose: {}", page.words), "write 1,200 to 2,500");
+    if !WORD_COUNT.contains(&page.word_count) {
+        file.advise(format!("words of prose: {}", page.word_count), "write 1,200 to 2,500");
     }
 }
 
@@ -135,7 +135,7 @@ fn check_minutes(lesson: &Lesson, file: Location<'_>) {
 }
 
 fn check_prerequisites_are_written(lesson: &Lesson, course: &Course, file: Location<'_>) {
-    let recalled = lesson.page.recalls.iter().map(|recall| (&recall.from, file.with_line(recall.line)));
+    let recalled = lesson.page.recalls.iter().map(|recall| (&recall.lesson, file.with_line(recall.line)));
     let prerequisites = lesson.meta.builds_on.iter().map(|id| (id, file));
     for (id, location) in recalled.chain(prerequisites) {
         if course.entry(id).is_some_and(|entry| entry.lesson.is_none()) {
@@ -167,8 +167,8 @@ fn check_lab(block: &LabBlock, location: Location<'_>) {
     }
 }
 
-fn check_answer_is_backed(prediction: &Predict, page: &Page, location: Location<'_>) {
-    let history = page.boards().find(|block| block.board.id == prediction.plate);
+fn check_answer_is_backed(prediction: &Prediction, page: &Page, location: Location<'_>) {
+    let history = page.histories().find(|block| block.exercise.id == prediction.figure_id);
     let (is_backed, help) = if let Some(attack) = &prediction.attack {
         (attack.expected.is_some(), "end its `attack` with `survives` or `breaks within 10`")
     } else if let Some(history) = history {

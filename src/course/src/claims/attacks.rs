@@ -3,19 +3,21 @@
 use labs::attack::{self, Outcome, Report};
 
 use super::report::Mismatch;
-use crate::repair::Repair;
-use crate::{AttackClaim, Expected};
+use crate::types::Repair;
+use crate::{AttackClaim, ExpectedOutcome};
 
-pub(super) fn check_outcome(claim: &AttackClaim, expected: Expected) -> Result<(), Mismatch> {
+pub(super) fn check_outcome(claim: &AttackClaim, expected: ExpectedOutcome) -> Result<(), Mismatch> {
     let claimed = match expected {
-        Expected::Survives => "that it survives the attack".to_owned(),
-        Expected::BreaksWithin(run_count) => format!("that the attack breaks it within {run_count} runs"),
+        ExpectedOutcome::Survives => "that it survives the attack".to_owned(),
+        ExpectedOutcome::BreaksWithin(run_count) => format!("that the attack breaks it within {run_count} runs"),
     };
     let first_failure = find_first_failure(claim).map_err(|error| Mismatch::new(&claimed, error))?;
     let found = match (first_failure, expected) {
-        (None, Expected::Survives) => return Ok(()),
-        (Some((number, Outcome::Broken)), Expected::BreaksWithin(run_count)) if number <= run_count => return Ok(()),
-        (None, _) => format!("it survives {} runs", claim.preset.plan.runs),
+        (None, ExpectedOutcome::Survives) => return Ok(()),
+        (Some((number, Outcome::Broken)), ExpectedOutcome::BreaksWithin(run_count)) if number <= run_count => {
+            return Ok(());
+        }
+        (None, _) => format!("it survives {} runs", claim.preset.plan.run_count),
         (Some((number, Outcome::Undecided(reason))), _) => format!("run {number} is undecided: {reason}"),
         (Some((number, _)), _) => format!("run {number} breaks it"),
     };

@@ -1,6 +1,6 @@
 //! Checks that a lab's challenge is passed by its solution, but not by doing nothing.
 
-use check::{Goal, Mark, Progress, Stop};
+use check::{EarlyStop, Goal, GoalProgress, GoalState};
 use labs::Challenge;
 use registry::Scenario;
 use sim::{Span, Time};
@@ -17,7 +17,7 @@ pub(super) const SOLVED_WITHOUT_ACTION: &str = "the goals are reached by doing n
 const GOAL_CHECK_INTERVAL: Span = Span::from_millis(50);
 
 pub(super) fn check_solution(scenario: &Scenario, challenge: &Challenge) -> Result<(), Mismatch> {
-    match attempt(&challenge.solved(scenario), challenge) {
+    match attempt(&challenge.apply_solution(scenario), challenge) {
         Attempt::Passed(_) => Ok(()),
         Attempt::Failed(reason) | Attempt::Inconclusive(reason) => Err(Mismatch::new(SOLUTION_WORKS, reason)),
     }
@@ -45,36 +45,36 @@ pub(super) fn attempt(scenario: &Scenario, challenge: &Challenge) -> Attempt {
         Err(error) => return Attempt::Failed(error.to_string()),
     };
     let goals = || challenge.goals.iter().map(|named| &named.goal);
-    let mut progress = Progress::new(goals());
+    let mut progress = GoalProgress::new(goals());
     let mut now = Time::ZERO;
     loop {
         now = (now + GOAL_CHECK_INTERVAL).min(scenario.until);
         run.seek(now);
         // The cursor only falls behind if the simulator has stopped the run.
         if run.cursor_time() < now {
-            let stop = Stop::of(&run).map_or_else(String::new, |stop| format!("{stop}; "));
+            let stop = EarlyStop::find(&run).map_or_else(String::new, |stop| format!("{stop}; "));
             return Attempt::Inconclusive(stop + &describe_unmet_goals(goals(), &progress));
         }
         progress.update(goals(), &run);
-        if progress.passed() {
+        if progress.is_passed() {
             return Attempt::Passed(now);
         }
-        if progress.lost() || now == scenario.until {
+        if progress.is_lost() || now == scenario.until {
             return Attempt::Failed(describe_unmet_goals(goals(), &progress));
         }
     }
 }
 
-fn describe_unmet_goals<'g>(goals: impl Iterator<Item = &'g Goal>, progress: &Progress) -> String {
+fn describe_unmet_goals<'g>(goals: impl Iterator<Item = &'g Goal>, progress: &GoalProgress) -> String {
     let unmet = goals.zip(progress.goals()).filter_map(|(goal, (mark, finding))| {
-        let found = finding.as_ref().map_or("nothing", |finding| finding.found.as_str());
+        let found = finding.as_ref().map_or("nothing", |finding| finding.description.as_str());
         match mark {
-            Mark::Open => Some(format!("not reached: {} ({found})", goal.predicate())),
-            Mark::Lost(at) => Some(format!("lost at {at}: {} ({found})", goal.predicate())),
-            Mark::Kept if finding.as_ref().is_some_and(|finding| !finding.known) => {
+            GoalState::Open => Some(format!("not reached: {} ({found})", goal.predicate())),
+            GoalState::Lost(at) => Some(format!("lost at {at}: {} ({found})", goal.predicate())),
+            GoalState::Kept if finding.as_ref().is_some_and(|finding| !finding.is_known) => {
                 Some(format!("not known to be kept: {} ({found})", goal.predicate()))
             }
-            Mark::Reached(_) | Mark::Kept => None,
+            GoalState::Reached(_) | GoalState::Kept => None,
         }
     });
     let unmet: Vec<String> = unmet.collect();

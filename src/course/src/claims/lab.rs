@@ -27,7 +27,7 @@ pub(super) fn replay(file: &str, lab: &Lab, claims: &[Claim], shown_times: &[Sho
         Err(error) => {
             // One failure covers all the checks.
             report.record(location(first_line), Err(Mismatch::new("that the lab can run", error.to_string())));
-            report.replayed = claims.len() + shown_times.len();
+            report.replayed_count = claims.len() + shown_times.len();
             return report;
         }
     };
@@ -41,18 +41,18 @@ pub(super) fn replay(file: &str, lab: &Lab, claims: &[Claim], shown_times: &[Sho
 }
 
 fn check_claim(scenario: &Scenario, run: &mut Run, claim: &Claim) -> Result<(), Mismatch> {
-    let finding = claim.that.judge(run, claim.at);
+    let finding = claim.predicate.evaluate(run, claim.at);
     if finding.holds {
         return Ok(());
     }
     let found = match missed_action::describe(scenario, run, claim.at) {
-        Some(explanation) => format!("{explanation} As it is, {}", finding.found),
-        None => finding.found,
+        Some(explanation) => format!("{explanation} As it is, {}", finding.description),
+        None => finding.description,
     };
     Err(Mismatch::new(claim.to_string(), found))
 }
 
 fn check_reachable(run: &mut Run, shown: &ShownTime) -> Result<(), Mismatch> {
     let ShownTime { description, at, .. } = shown;
-    stop::reach(run, *at).map_err(|reason| Mismatch::new(format!("that {description} is at {at}"), reason))
+    stop::try_seek(run, *at).map_err(|reason| Mismatch::new(format!("that {description} is at {at}"), reason))
 }

@@ -18,12 +18,12 @@ use crate::{LabBlock, Page};
 pub const SEEDS: Range<u64> = 0..30;
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Luck {
+pub struct LuckReport {
     /// The number of claims, answers and challenge runs. Each was checked with every seed.
-    pub judged: usize,
+    pub checked_count: usize,
     /// The number of those that are marked `by_luck`.
-    pub excused: usize,
-    pub failed: Vec<LuckFailure>,
+    pub by_luck_count: usize,
+    pub failures: Vec<LuckFailure>,
 }
 
 /// A claim whose `by_luck` mark is missing or unnecessary.
@@ -56,7 +56,7 @@ impl fmt::Display for LuckFailure {
 }
 
 /// Checks the pages' claims, answers and challenges with each seed.
-pub fn replay_with_seeds<'c>(pages: impl IntoIterator<Item = &'c Page>, seeds: &Range<u64>) -> Luck {
+pub fn replay_with_seeds<'c>(pages: impl IntoIterator<Item = &'c Page>, seeds: &Range<u64>) -> LuckReport {
     let labs: Vec<LabClaims<'_>> =
         pages.into_iter().flat_map(|page| page.labs().map(|block| LabClaims::new(page, block))).collect();
     let jobs: Vec<_> = labs.iter().flat_map(|lab| seeds.clone().map(move |seed| (lab, seed))).collect();
@@ -64,7 +64,7 @@ pub fn replay_with_seeds<'c>(pages: impl IntoIterator<Item = &'c Page>, seeds: &
 
     let seed_count = seeds.clone().count();
     let has_standard_seeds = SEEDS.into_iter().all(|seed| seeds.contains(&seed));
-    let mut report = Luck::default();
+    let mut report = LuckReport::default();
     for lab in &labs {
         let lab_results: Vec<SeedResult> = results.by_ref().take(seed_count).collect();
         report.add_lab(lab, &lab_results, has_standard_seeds);
@@ -113,7 +113,7 @@ struct SeedResult {
 
 impl<'c> LabClaims<'c> {
     fn new(page: &'c Page, block: &'c LabBlock) -> Self {
-        let questions = page.predicts().filter(|question| question.plate == block.lab.id);
+        let questions = page.predictions().filter(|question| question.figure_id == block.lab.id);
         let answer_claims = questions.flat_map(|question| &question.claims);
         Self { file: &page.file, block, claims: block.claims.iter().chain(answer_claims).collect() }
     }
@@ -137,8 +137,8 @@ impl<'c> LabClaims<'c> {
         let scenario = Scenario { seed, ..lab.scenario.clone() };
         let mut failures = match scenario.start() {
             Ok(mut run) => {
-                let findings = self.claims.iter().map(|claim| claim.that.judge(&mut run, claim.at));
-                findings.map(|finding| if finding.holds { None } else { Some(finding.found) }).collect()
+                let findings = self.claims.iter().map(|claim| claim.predicate.evaluate(&mut run, claim.at));
+                findings.map(|finding| if finding.holds { None } else { Some(finding.description) }).collect()
             }
             Err(error) => vec![Some(error.to_string()); self.claims.len()],
         };
@@ -151,7 +151,7 @@ impl<'c> LabClaims<'c> {
     }
 }
 
-impl Luck {
+impl LuckReport {
     fn add_lab(&mut self, lab: &LabClaims<'_>, results: &[SeedResult], has_standard_seeds: bool) {
         let statements = lab.statements();
         let failing_seeds_of = |index: usize| -> Vec<u64> {
@@ -162,8 +162,8 @@ impl Luck {
         let challenge_needs_mark = challenge_indices.clone().any(|index| !failing_seeds_of(index).is_empty());
 
         for (index, Statement { line, claimed, by_luck }) in statements.into_iter().enumerate() {
-            self.judged += 1;
-            self.excused += usize::from(by_luck);
+            self.checked_count += 1;
+            self.by_luck_count += usize::from(by_luck);
 
             let failing_seeds = failing_seeds_of(index);
             let has_failed = !failing_seeds.is_empty();
@@ -171,7 +171,7 @@ impl Luck {
             let is_mark_missing = !by_luck && has_failed;
             let is_mark_unnecessary = by_luck && !needs_mark && has_standard_seeds;
             if is_mark_missing || is_mark_unnecessary {
-                self.failed.push(LuckFailure {
+                self.failures.push(LuckFailure {
                     file: lab.file.to_owned(),
                     line,
                     lab: lab.block.lab.id.clone(),

@@ -14,18 +14,18 @@ mod why;
 
 use labs::{Claim, Lab};
 
-use crate::repair::Repair;
+use crate::types::Repair;
 use crate::{Course, LabBlock, Page};
 use lab::ShownTime;
 use report::Location;
 
-pub use luck::{Luck, LuckFailure, SEEDS, replay_with_seeds};
+pub use luck::{LuckFailure, LuckReport, SEEDS, replay_with_seeds};
 pub use report::{Failure, Report};
 
 /// Replays every page and every repair.
 pub fn replay(course: &Course) -> Report {
     let mut report = replay_pages(course.pages());
-    report.add(replay_repairs(&course.repairs));
+    report.merge(replay_repairs(&course.repairs));
     report
 }
 
@@ -43,7 +43,7 @@ pub fn replay_repairs<'c>(repairs: impl IntoIterator<Item = &'c Repair>) -> Repo
 pub fn replay_pages<'c>(pages: impl IntoIterator<Item = &'c Page>) -> Report {
     let mut report = Report::default();
     for page in pages {
-        report.add(replay_page(page));
+        report.merge(replay_page(page));
     }
     report
 }
@@ -52,13 +52,13 @@ pub fn replay_page(page: &Page) -> Report {
     let file = page.file.as_str();
     let mut report = Report::default();
     for block in page.labs() {
-        report.add(replay_lab(file, block));
+        report.merge(replay_lab(file, block));
     }
-    for block in page.boards() {
-        report.add(history_exercise::replay(file, block));
+    for block in page.histories() {
+        report.merge(history_exercise::replay(file, block));
     }
 
-    let attacks_in_questions = page.predicts().filter_map(|question| question.attack.as_deref());
+    let attacks_in_questions = page.predictions().filter_map(|question| question.attack.as_deref());
     for claim in page.attacks.iter().chain(attacks_in_questions) {
         if let Some(expected) = claim.expected {
             let location = Location { file, line: claim.line, lab: &claim.lab };
@@ -66,11 +66,11 @@ pub fn replay_page(page: &Page) -> Report {
         }
     }
 
-    for question in page.predicts() {
-        if let Some(block) = page.lab(&question.plate) {
+    for question in page.predictions() {
+        if let Some(block) = page.lab(&question.figure_id) {
             let answer =
                 question.at.map(|at| ShownTime { line: question.line, description: "the answer to a question", at });
-            report.add(lab::replay(file, &block.lab, &question.claims, answer.as_slice()));
+            report.merge(lab::replay(file, &block.lab, &question.claims, answer.as_slice()));
         }
     }
     report
@@ -78,24 +78,24 @@ pub fn replay_page(page: &Page) -> Report {
 
 /// Like [`replay_standalone_lab`], plus the parts that only a lesson has: links, `why` and the prevention search.
 pub fn replay_lab(file: &str, block: &LabBlock) -> Report {
-    let mut report = replay_alone(file, block.line, &block.lab, &block.claims);
+    let mut report = replay_standalone_lab(file, block.line, &block.lab, &block.claims);
 
     let link_target = |&at| ShownTime { line: block.line, description: "a link's target", at };
-    let link_targets: Vec<ShownTime> = block.linked.iter().map(link_target).collect();
-    report.add(lab::replay(file, &block.lab, &[], &link_targets));
-    report.add(why::replay(file, block));
+    let link_targets: Vec<ShownTime> = block.linked_moments.iter().map(link_target).collect();
+    report.merge(lab::replay(file, &block.lab, &[], &link_targets));
+    report.merge(why::replay(file, block));
 
-    if let (Some(challenge), Some(prevented)) = (&block.lab.challenge, &block.prevented) {
+    if let (Some(challenge), Some(prevented)) = (&block.lab.challenge, &block.prevention) {
         let location = Location { file, line: prevented.line, lab: &block.lab.id };
         report.record(location, prevention::check(challenge, prevented));
         // One run for the solution, and one per seed.
-        report.searched += 1 + prevented.seeds as usize;
+        report.searched_run_count += 1 + prevented.seed_count as usize;
     }
     report
 }
 
 /// Like [`replay_claims`], plus the lab's poster and challenge.
-pub fn replay_alone(file: &str, line: usize, lab: &Lab, claims: &[Claim]) -> Report {
+pub fn replay_standalone_lab(file: &str, line: usize, lab: &Lab, claims: &[Claim]) -> Report {
     let poster = ShownTime { line, description: "its poster", at: lab.poster };
     let mut report = lab::replay(file, lab, claims, &[poster]);
     if let Some(challenge) = &lab.challenge {

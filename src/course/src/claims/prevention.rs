@@ -3,25 +3,29 @@
 use std::sync::atomic::{AtomicU64, Ordering};
 use std::thread;
 
-use check::hunt::{Options, stage};
+use check::hunt::{HuntOptions, with_random_faults};
 use labs::Challenge;
 use registry::Scenario;
 
 use super::challenge::{Attempt, attempt};
 use super::report::Mismatch;
-use crate::Prevented;
+use crate::Prevention;
 
 /// Tries the solution, and then one run with random faults per seed. Runs with even seeds include the solution too.
-pub(super) fn check(challenge: &Challenge, prevented: &Prevented) -> Result<(), Mismatch> {
-    let solved = challenge.solved(&prevented.scenario);
-    let options =
-        Options { faults: prevented.faults, mix: prevented.mix.clone(), until: solved.until, ..Options::default() };
+pub(super) fn check(challenge: &Challenge, prevented: &Prevention) -> Result<(), Mismatch> {
+    let solved = challenge.apply_solution(&prevented.scenario);
+    let options = HuntOptions {
+        faults_max: prevented.max_faults,
+        mix: prevented.mix.clone(),
+        until: solved.until,
+        ..HuntOptions::default()
+    };
     let try_seed = |seed: u64| {
         let base = if seed.is_multiple_of(2) { &solved } else { &prevented.scenario };
-        refute(&format!("seed {seed}"), &stage(base, seed, &options), challenge, &options)
+        refute(&format!("seed {seed}"), &with_random_faults(base, seed, &options), challenge, &options)
     };
     let counterexample = refute("its solution", &solved, challenge, &options)
-        .or_else(|| find_first_in_parallel(prevented.seeds.into(), try_seed));
+        .or_else(|| find_first_in_parallel(prevented.seed_count.into(), try_seed));
     match counterexample {
         Some(found) => Err(Mismatch::new("that the challenge is prevented", found)),
         None => Ok(()),
@@ -29,13 +33,16 @@ pub(super) fn check(challenge: &Challenge, prevented: &Prevented) -> Result<(), 
 }
 
 /// Describes how a run refutes the claim, or returns `None` if it fails the challenge and keeps every promise.
-fn refute(run_name: &str, scenario: &Scenario, challenge: &Challenge, options: &Options) -> Option<String> {
+fn refute(run_name: &str, scenario: &Scenario, challenge: &Challenge, options: &HuntOptions) -> Option<String> {
     match attempt(scenario, challenge) {
         Attempt::Passed(at) => Some(format!("{run_name} reaches the goals at {at}")),
         Attempt::Inconclusive(reason) => Some(format!("{run_name} is inconclusive: {reason}")),
         Attempt::Failed(_) => {
-            let violation = options.judge.judge(scenario).ok()?.broken?;
-            Some(format!("{run_name} breaks a promise at {}: {}: {}", violation.at, violation.promise, violation.facts))
+            let violation = options.checker.check(scenario).ok()?.broken?;
+            Some(format!(
+                "{run_name} breaks a promise at {}: {}: {}",
+                violation.at, violation.promise, violation.description
+            ))
         }
     }
 }

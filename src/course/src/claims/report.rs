@@ -7,29 +7,29 @@ use serde::Serialize;
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Report {
     /// The number of checks of any kind, including those that failed.
-    pub replayed: usize,
+    pub replayed_count: usize,
     /// The number of runs in the searches that check that a challenge is prevented.
-    pub searched: usize,
-    pub failed: Vec<Failure>,
+    pub searched_run_count: usize,
+    pub failures: Vec<Failure>,
 }
 
 impl Report {
     /// Whether every claim is true.
     pub fn holds(&self) -> bool {
-        self.failed.is_empty()
+        self.failures.is_empty()
     }
 
-    pub fn add(&mut self, other: Self) {
-        self.replayed += other.replayed;
-        self.searched += other.searched;
-        self.failed.extend(other.failed);
+    pub fn merge(&mut self, other: Self) {
+        self.replayed_count += other.replayed_count;
+        self.searched_run_count += other.searched_run_count;
+        self.failures.extend(other.failures);
     }
 
     /// Counts one check, and keeps its failure if it has one.
     pub(super) fn record(&mut self, Location { file, line, lab }: Location<'_>, result: Result<(), Mismatch>) {
-        self.replayed += 1;
+        self.replayed_count += 1;
         if let Err(Mismatch { claimed, found }) = result {
-            self.failed.push(Failure { file: file.to_owned(), line, lab: lab.to_owned(), claimed, found });
+            self.failures.push(Failure { file: file.to_owned(), line, lab: lab.to_owned(), claimed, found });
         }
     }
 }

@@ -1,6 +1,6 @@
 //! Checks a lab's `why` and `because` keys: the named event must happen, and must have the named causes.
 
-use labs::Said;
+use labs::LessonSentence;
 use model::view::{CauseStep, EventKind};
 use model::words::has_words;
 use registry::{Run, Scenario};
@@ -17,7 +17,7 @@ const SUGGESTIONS_MAX: usize = 3;
 pub(super) fn replay(file: &str, block: &LabBlock) -> Report {
     let mut report = Report::default();
     let location = |line| Location { file, line, lab: &block.lab.id };
-    let sentences = &block.lesson_text.says;
+    let sentences = &block.lesson_text.sentences;
     if sentences.iter().any(|sentence| !sentence.why.is_empty())
         && let Ok(mut run) = block.lab.scenario.start()
     {
@@ -29,19 +29,19 @@ pub(super) fn replay(file: &str, block: &LabBlock) -> Report {
             }
         }
     }
-    if let (Some(why), Some(solved)) = (&block.solution_why, block.lab.solved()) {
+    if let (Some(why), Some(solved)) = (&block.solution_why, block.lab.solved_scenario()) {
         report.record(location(block.line), check_solution(&solved, why));
     }
     report
 }
 
-fn check_sentence(run: &mut Run, sentence: &Said, until: Time) -> Result<(), Mismatch> {
+fn check_sentence(run: &mut Run, sentence: &LessonSentence, until: Time) -> Result<(), Mismatch> {
     run.seek(until);
     let mismatch = |reason: String| Mismatch {
         claimed: format!("`why = \"{}\"`", sentence.why),
         found: format!("{reason}. Delete `why`{}", suggest_events(run, sentence.at, until)),
     };
-    let Some(event) = sentence.event(run, until) else {
+    let Some(event) = sentence.find_event(run, until) else {
         return Err(mismatch(format!("nothing that happens by {until} has those words")));
     };
     let causes = describe_causes(run, event.id);

@@ -4,7 +4,7 @@ use labs::attack::{FaultGroup, RUN_COUNTS};
 
 use crate::problem::{Namespace, suggest};
 use crate::snippet::Snippet;
-use crate::types::Expected;
+use crate::types::ExpectedOutcome;
 
 const KEYWORDS: [&str; 6] = ["runs", "faults", "judge", "set", "survives", "breaks"];
 
@@ -13,7 +13,7 @@ pub(crate) enum AttackOption<'a> {
     Faults(Vec<FaultGroup>),
     CheckClients,
     Set { key: &'a str, value: &'a str },
-    Expect(Expected),
+    Expect(ExpectedOutcome),
 }
 
 pub(crate) fn parse_options(options: Snippet<'_>) -> Option<Vec<AttackOption<'_>>> {
@@ -45,9 +45,9 @@ fn parse_option(option: Snippet<'_>) -> Option<AttackOption<'_>> {
             Some((key, value)) => Some(AttackOption::Set { key: key.trim(), value: value.trim() }),
             None => fail("write `set KEY = VALUE`"),
         },
-        ("survives", "") => Some(AttackOption::Expect(Expected::Survives)),
+        ("survives", "") => Some(AttackOption::Expect(ExpectedOutcome::Survives)),
         ("breaks", limit) => match limit.strip_prefix("within").and_then(|count| count.trim().parse().ok()) {
-            Some(run_count) => Some(AttackOption::Expect(Expected::BreaksWithin(run_count))),
+            Some(run_count) => Some(AttackOption::Expect(ExpectedOutcome::BreaksWithin(run_count))),
             None => fail("write `breaks within 10`"),
         },
         _ => fail(&suggest(keyword, KEYWORDS)),
@@ -55,6 +55,6 @@ fn parse_option(option: Snippet<'_>) -> Option<AttackOption<'_>> {
 }
 
 pub(crate) fn parse_fault_group(name: Snippet<'_>) -> Option<FaultGroup> {
-    let index = name.look_up(Namespace::Fault, FaultGroup::ALL.map(FaultGroup::word))?;
+    let index = name.look_up(Namespace::Fault, FaultGroup::ALL.map(FaultGroup::keyword))?;
     Some(FaultGroup::ALL[index])
 }

@@ -15,16 +15,17 @@ pub(super) fn resolve(options: Snippet<'_>, block: &LabBlock) -> Option<AttackCl
         return location.fail(message, "give it a [promise]");
     }
 
-    let mut target = Target { run: lab.scenario.clone(), declared: DeclaredPromise::of(&block.lesson_text.attack) };
+    let mut target =
+        Target { scenario: lab.scenario.clone(), declared_promise: DeclaredPromise::decode(&block.lesson_text.attack) };
     let mut preset = Preset { plan: target.default_plan(), settings: Vec::new() };
     let mut expected = None;
     for option in parse_options(options)? {
         match option {
-            AttackOption::Runs(count) => preset.plan.runs = count,
+            AttackOption::Runs(count) => preset.plan.run_count = count,
             AttackOption::Faults(groups) => preset.plan.faults = groups,
-            AttackOption::CheckClients => preset.plan.judges_clients = true,
+            AttackOption::CheckClients => preset.plan.checks_linearizability = true,
             AttackOption::Set { key, value } => {
-                settings::apply(&mut target.run, key, value, location)?;
+                settings::apply(&mut target.scenario, key, value, location)?;
                 preset.settings.push((key.to_owned(), value.to_owned()));
             }
             AttackOption::Expect(outcome) => expected = Some(outcome),

@@ -10,14 +10,14 @@ use crate::parse::lab::ParsedLab;
 use crate::parse::spec::blocks::PredictionSpec;
 use crate::problem::Namespace;
 use crate::snippet::Snippet;
-use crate::types::{BoardBlock, LabBlock};
+use crate::types::{HistoryBlock, LabBlock};
 
 const FIGURES_MAX: usize = 200;
 
 #[derive(Default)]
 pub(crate) struct Figures {
     pub(super) labs: Vec<LabBlock>,
-    pub(super) histories: Vec<BoardBlock>,
+    pub(super) histories: Vec<HistoryBlock>,
     /// The ids of the figures that couldn't be built; `None` for one whose id is unreadable too.
     invalid_ids: Vec<Option<String>>,
 }
@@ -45,8 +45,8 @@ impl Figures {
     }
 
     /// Like [`Self::look_up_lab`].
-    pub(super) fn look_up_history(&self, id: Snippet<'_>) -> Option<&BoardBlock> {
-        let ids: Vec<&str> = self.histories.iter().map(|block| block.board.id.as_str()).collect();
+    pub(super) fn look_up_history(&self, id: Snippet<'_>) -> Option<&HistoryBlock> {
+        let ids: Vec<&str> = self.histories.iter().map(|block| block.exercise.id.as_str()).collect();
         Some(&self.histories[self.look_up(id, Namespace::History, &ids)?])
     }
 
@@ -92,8 +92,8 @@ fn resolve_lab(parsed: &ParsedLab<'_>, number: String, earlier_questions: &[&Pre
         .filter_map(|question| Some((question.at.as_ref()?.get_ref().0, question)))
         .min_by_key(|(at, _)| *at);
     if let Some((at, question)) = earliest_answer {
-        block.lesson_text.answered = Some(at);
-        block.asked_from = question.from.as_ref().map(|from| from.get_ref().0);
+        block.lesson_text.answer_time = Some(at);
+        block.question_start = question.from.as_ref().map(|from| from.get_ref().0);
     }
     Some(block)
 }

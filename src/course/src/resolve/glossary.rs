@@ -30,7 +30,7 @@ pub(crate) fn merge(local_terms: &[Term], stock_terms: Vec<Term>) -> Vec<Term> {
     let mut terms = local_terms.to_vec();
     for term in stock_terms {
         if local_terms.iter().all(|local| local.id != term.id) {
-            terms.push(Term { not: Vec::new(), ..term });
+            terms.push(Term { forbidden_forms: Vec::new(), ..term });
         }
     }
     terms.sort_by_cached_key(|term| term.term.to_lowercase());
@@ -66,8 +66,8 @@ fn resolve_term(spec: &TermSpec, toml: Snippet<'_>, linker: &mut Linker<'_>) -> 
     Term {
         id: slug(&term),
         term,
-        also: spec.also.clone(),
-        not: spec.not.clone(),
+        aliases: spec.also.clone(),
+        forbidden_forms: spec.not.clone(),
         definition,
         lesson: spec.lesson.as_ref().map(|id| id.get_ref().clone()).unwrap_or_default(),
         line: name.location.line,

@@ -1,7 +1,9 @@
 //! Resolves a `history` block, and the edits that controls make to it.
 
 use check::history::Level;
-use labs::board::{ACTS_MAX, Act, Aim, Board, Does, PROCESSES_MAX, UNTIL_MAX};
+use labs::history_exercise::{
+    Access, HistoryChallenge, HistoryExercise, OPERATIONS_MAX, Operation, PROCESSES_MAX, UNTIL_MAX,
+};
 use toml::Spanned;
 
 use super::plain_text::plain_text;
@@ -9,11 +11,11 @@ use crate::parse::id::check_id;
 use crate::parse::spec::history::{HistoryChallengeSpec, HistorySpec, OperationSpec};
 use crate::problem::{Location, Namespace};
 use crate::snippet::Snippet;
-use crate::types::BoardBlock;
+use crate::types::HistoryBlock;
 
 const UNTIL_MIN: u32 = 10;
 
-pub(super) fn resolve(spec: &HistorySpec, toml: Snippet<'_>, number: String) -> BoardBlock {
+pub(super) fn resolve(spec: &HistorySpec, toml: Snippet<'_>, number: String) -> HistoryBlock {
     check_id(toml.field(&spec.id));
     check_processes(spec.processes.get_ref(), toml.at(&spec.processes));
     let until = *spec.until.get_ref();
@@ -21,28 +23,23 @@ pub(super) fn resolve(spec: &HistorySpec, toml: Snippet<'_>, number: String) -> 
         toml.at(&spec.until).error(format!("`until` can't be {until}"), format!("choose {UNTIL_MIN} to {UNTIL_MAX}"));
     }
 
-    let exercise = Board {
+    let exercise = HistoryExercise {
         id: spec.id.get_ref().clone(),
         title: plain_text(toml.field_by_key("title", &spec.title)),
         number,
         caption: plain_text(toml.field_by_key("caption", &spec.caption)),
         processes: spec.processes.get_ref().clone(),
-        acts: resolve_operations(&spec.operations, spec, toml),
+        operations: resolve_operations(&spec.operations, spec, toml),
         until,
-        ask: resolve_models(&spec.ask, toml),
-        aim: spec.challenge.as_ref().map(|challenge| resolve_challenge(challenge, spec, toml)),
+        levels: resolve_models(&spec.ask, toml),
+        challenge: spec.challenge.as_ref().map(|challenge| resolve_challenge(challenge, spec, toml)),
     };
-    BoardBlock {
-        board: exercise,
-        holds: spec.holds.clone(),
-        fails: spec.fails.clone(),
-        line: toml.at_opening_fence().line,
-    }
+    HistoryBlock { exercise, holds: spec.holds.clone(), fails: spec.fails.clone(), line: toml.at_opening_fence().line }
 }
 
 /// Applies a control's edits, such as `2 = read x 1, 3 = 60..85`. The result has no title, caption or challenge.
-pub(super) fn apply_edits(exercise: &Board, edits: Snippet<'_>) -> Option<Board> {
-    let mut operations = exercise.acts.clone();
+pub(super) fn apply_edits(exercise: &HistoryExercise, edits: Snippet<'_>) -> Option<HistoryExercise> {
+    let mut operations = exercise.operations.clone();
     for edit in edits.text.split(',') {
         let (number, value) = edit.split_once('=').unwrap_or((edit, ""));
         let index = number.trim().parse::<usize>().ok().and_then(|number| number.checked_sub(1));
@@ -56,12 +53,18 @@ pub(super) fn apply_edits(exercise: &Board, edits: Snippet<'_>) -> Option<Board>
             return edits.location.fail("a process would do two things at once", "move the other operation too");
         }
     }
-    Some(Board { acts: operations, title: String::new(), caption: String::new(), aim: None, ..exercise.clone() })
+    Some(HistoryExercise {
+        operations,
+        title: String::new(),
+        caption: String::new(),
+        challenge: None,
+        ..exercise.clone()
+    })
 }
 
-fn edit_operation(operation: &mut Act, value: Snippet<'_>, until: u32) -> Option<()> {
+fn edit_operation(operation: &mut Operation, value: Snippet<'_>, until: u32) -> Option<()> {
     let Some((from, to)) = value.text.split_once("..") else {
-        operation.does = parse_call(value)?;
+        operation.access = parse_call(value)?;
         return Some(());
     };
     match (from.parse(), to.parse()) {
@@ -96,28 +99,28 @@ fn resolve_models(spec: &Spanned<Vec<Level>>, toml: Snippet<'_>) -> Vec<Level> {
     models
 }
 
-fn resolve_challenge(spec: &HistoryChallengeSpec, history: &HistorySpec, toml: Snippet<'_>) -> Aim {
+fn resolve_challenge(spec: &HistoryChallengeSpec, history: &HistorySpec, toml: Snippet<'_>) -> HistoryChallenge {
     let render = |text| plain_text(toml.field_by_key("challenge", text));
-    Aim {
+    HistoryChallenge {
         goal: render(&spec.goal),
-        holds: spec.holds.clone(),
-        fails: spec.fails.clone(),
-        operations: spec.operations,
+        must_hold: spec.holds.clone(),
+        must_fail: spec.fails.clone(),
+        operations_max: spec.operations,
         hints: spec.hints.iter().map(|hint| render(hint)).collect(),
         solution: resolve_operations(&spec.solution, history, toml),
     }
 }
 
-fn resolve_operations(specs: &[Spanned<OperationSpec>], history: &HistorySpec, toml: Snippet<'_>) -> Vec<Act> {
-    if let Some(extra) = specs.get(ACTS_MAX) {
-        toml.at(extra).error(format!("there are {} operations", specs.len()), format!("keep at most {ACTS_MAX}"));
+fn resolve_operations(specs: &[Spanned<OperationSpec>], history: &HistorySpec, toml: Snippet<'_>) -> Vec<Operation> {
+    if let Some(extra) = specs.get(OPERATIONS_MAX) {
+        toml.at(extra).error(format!("there are {} operations", specs.len()), format!("keep at most {OPERATIONS_MAX}"));
     }
     let mut operations = Vec::new();
     for spec in specs {
         let location = toml.at(spec);
         let Some(operation) = resolve_operation(spec.get_ref(), history, location) else { continue };
         if let Some(other) = find_overlap(&operation, &operations) {
-            let message = format!("{} does this and {} at once", spec.get_ref().by, other.does);
+            let message = format!("{} does this and {} at once", spec.get_ref().by, other.access);
             location.error(message, "end one before the next begins, or give it to another process");
         }
         operations.push(operation);
@@ -125,7 +128,7 @@ fn resolve_operations(specs: &[Spanned<OperationSpec>], history: &HistorySpec, t
     operations
 }
 
-fn resolve_operation(spec: &OperationSpec, history: &HistorySpec, location: Location<'_>) -> Option<Act> {
+fn resolve_operation(spec: &OperationSpec, history: &HistorySpec, location: Location<'_>) -> Option<Operation> {
     let process = Snippet::new(&spec.by, location).look_up(Namespace::Process, history.processes.get_ref())?;
     let call = parse_call(Snippet::new(&spec.does, location))?;
     let until = *history.until.get_ref();
@@ -135,16 +138,18 @@ fn resolve_operation(spec: &OperationSpec, history: &HistorySpec, location: Loca
     if spec.to.is_some_and(|to| to <= spec.from) {
         location.error("this operation ends before it begins", "`to` has to be later than `from`");
     }
-    Some(Act { by: u8::try_from(process).ok()?, does: call, from: spec.from, to: spec.to })
+    Some(Operation { process: u8::try_from(process).ok()?, access: call, from: spec.from, to: spec.to })
 }
 
 /// Parses text such as `write x 1`.
-fn parse_call(call: Snippet<'_>) -> Option<Does> {
-    call.text.parse::<Does>().map_err(|error| call.location.error(error, "")).ok()
+fn parse_call(call: Snippet<'_>) -> Option<Access> {
+    call.text.parse::<Access>().map_err(|error| call.location.error(error, "")).ok()
 }
 
 /// Finds another operation of the same process that overlaps in time.
-fn find_overlap<'a>(operation: &Act, others: &'a [Act]) -> Option<&'a Act> {
-    let end = |operation: &Act| operation.to.unwrap_or(u32::MAX);
-    others.iter().find(|other| other.by == operation.by && other.from <= end(operation) && operation.from <= end(other))
+fn find_overlap<'a>(operation: &Operation, others: &'a [Operation]) -> Option<&'a Operation> {
+    let end = |operation: &Operation| operation.to.unwrap_or(u32::MAX);
+    others.iter().find(|other| {
+        other.process == operation.process && other.from <= end(operation) && operation.from <= end(other)
+    })
 }

@@ -34,7 +34,7 @@ pub(crate) fn resolve(
 
     let mut meta = None;
     if let Some(front_matter) = &document.front_matter {
-        page.bare = numbers::find_unsourced(front_matter.toml.text, body);
+        page.unsourced_numbers = numbers::find_unsourced(front_matter.toml.text, body);
         meta = Some(resolve_front_matter(front_matter, listed, &page, &mut linker));
     }
     ResolvedLesson { meta, page, links: linker.links }
@@ -104,7 +104,12 @@ fn default_minutes(page: &Page) -> u32 {
 fn resolve_incident(spec: &IncidentSpec, toml: Snippet<'_>) -> Incident {
     let url = toml.field(&spec.url);
     let render = |markdown| plain_text(Snippet::new(markdown, url.location));
-    Incident { title: render(&spec.title), who: render(&spec.who), date: render(&spec.date), url: resolve_url(url) }
+    Incident {
+        title: render(&spec.title),
+        organisation: render(&spec.who),
+        date: render(&spec.date),
+        url: resolve_url(url),
+    }
 }
 
 fn resolve_source(spec: &SourceSpec, toml: Snippet<'_>) -> Source {

@@ -145,7 +145,7 @@ impl<'a> Linker<'a> {
         };
         self.links.outgoing.push(AnchorLink { line: fragment.location.line, page, anchor: anchor.to_owned(), moment });
         Some(match moment {
-            Some(at) => format!("#{}", labs::link::moment(anchor, at)),
+            Some(at) => format!("#{}", labs::share_link::fragment_for_time(anchor, at)),
             None => format!("#{anchor}"),
         })
     }
@@ -167,7 +167,7 @@ pub(crate) fn record_linked_moments(pages: &[PageLinks], course: &mut Course) {
             && let Some(page) = find_page(course, &link.page)
             && let Some(block) = page.lab_mut(&link.anchor)
         {
-            block.linked.insert(moment);
+            block.linked_moments.insert(moment);
         }
     }
 }

@@ -22,7 +22,7 @@ pub(crate) fn resolve<'a>(body: &'a Body<'a>, linker: &mut Linker<'a>, cache: &m
         footnotes: Footnotes::new(&body.footnotes),
         page: Page {
             file: body.source.location.file.to_owned(),
-            words: body.footnotes.values().map(|footnote| count_words(&footnote.tokens)).sum(),
+            word_count: body.footnotes.values().map(|footnote| count_words(&footnote.tokens)).sum(),
             ..Page::default()
         },
         pending_html: String::new(),
@@ -50,9 +50,10 @@ impl PageBuilder<'_, '_> {
     fn add_prose(&mut self, tokens: &[Token<'_>]) {
         if is_practice_heading(&tokens[0]) {
             self.flush_html();
-            self.page.practice = Some(Practice { first_block: self.page.body.len(), words_before: self.page.words });
+            self.page.practice =
+                Some(Practice { first_block: self.page.body.len(), words_before: self.page.word_count });
         }
-        self.page.words += count_words(tokens);
+        self.page.word_count += count_words(tokens);
         let main_text =
             MainText { figures: self.context.figures, footnotes: &mut self.footnotes, page: &mut self.page };
         let html = Renderer { linker: self.context.linker, main_text: Some(main_text) }.render_element(tokens);
@@ -76,11 +77,11 @@ impl PageBuilder<'_, '_> {
             }
             BlockSpec::History(_) => {
                 let history = blocks::figure::finish_history(toml, context)?;
-                self.push_block(Block::Board(Box::new(history)));
+                self.push_block(Block::History(Box::new(history)));
             }
             BlockSpec::Predict(spec) => {
                 let prediction = blocks::prediction::resolve(spec, toml, context);
-                self.push_block(Block::Predict(prediction));
+                self.push_block(Block::Prediction(prediction));
             }
             BlockSpec::Notes(spec) => {
                 let notes = blocks::notes::resolve(spec, toml, context);
@@ -93,8 +94,8 @@ impl PageBuilder<'_, '_> {
             BlockSpec::Recall(spec) => self.page.recalls.push(blocks::recall::resolve(spec, toml, context)),
             BlockSpec::Real(spec) => {
                 self.pending_html += &blocks::real_systems::render(spec, toml, context);
-                self.page.words += blocks::real_systems::word_count(spec, toml);
-                self.page.real_systems += spec.system.len();
+                self.page.word_count += blocks::real_systems::word_count(spec, toml);
+                self.page.real_system_count += spec.system.len();
             }
         }
         Some(())

@@ -6,9 +6,9 @@ use super::index::CourseIndex;
 use crate::parse::id::is_valid_id;
 use crate::parse::manifest::Manifest;
 use crate::problem::ProblemKind;
-use crate::types::Moved;
+use crate::types::Redirect;
 
-pub(crate) fn resolve(manifest: &Manifest<'_>, index: &CourseIndex) -> Vec<Moved> {
+pub(crate) fn resolve(manifest: &Manifest<'_>, index: &CourseIndex) -> Vec<Redirect> {
     let mut seen_paths = BTreeSet::new();
     let mut redirects = Vec::new();
     for spec in &manifest.spec.moved {
@@ -25,7 +25,7 @@ pub(crate) fn resolve(manifest: &Manifest<'_>, index: &CourseIndex) -> Vec<Moved
             location.error(format!("`{path}` is already redirected"), "keep one of the two");
         }
         if let Some(to) = index.look_up_path(manifest.toml.field(&spec.to)) {
-            redirects.push(Moved { from, to: to.to_owned() });
+            redirects.push(Redirect { from, to: to.to_owned() });
         }
     }
     redirects

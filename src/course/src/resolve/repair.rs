@@ -7,7 +7,7 @@ use model::scenario::ClientConfig;
 use registry::scripts::Service;
 use registry::scripts::schedules::LATENCY;
 use registry::{ProtocolConfig, Scenario};
-use sim::{By, Network, Time};
+use sim::{Initiator, Network, Time};
 
 use super::lab::actions::resolve_script;
 use super::lab::scope::LabScope;
@@ -114,7 +114,7 @@ fn resolve_schedules(spec: &RepairSpec, toml: Snippet<'_>, service: Service) -> 
 
 fn encode_schedule(actions: &[TimedActionSpec], toml: Snippet<'_>, base: &Scenario) -> String {
     let checkpoint = toml.location.checkpoint();
-    let (script, _) = resolve_script(actions, By::Lesson, toml, &LabScope::new(base));
+    let (script, _) = resolve_script(actions, Initiator::Lesson, toml, &LabScope::new(base));
     let scenario = Scenario { script, ..base.clone() };
     if checkpoint.is_clean()
         && let Some(first) = actions.first()

@@ -40,7 +40,7 @@ pub(crate) fn resolve_symptoms(
     for symptom in &spec.symptom {
         let text = non_empty_text(toml.field(&symptom.text));
         if let Some(target) = resolve_target(toml.field(&symptom.to), lessons, index) {
-            symptoms.push(Symptom { text, also: symptom.also.clone(), target });
+            symptoms.push(Symptom { text, keywords: symptom.also.clone(), target });
         }
     }
     symptoms
@@ -130,8 +130,8 @@ fn list_targets(lesson: &Lesson) -> Vec<Target> {
                 }
             }
             Block::Lab(block) => figures.push((&block.lab.id, current)),
-            Block::Board(block) => figures.push((&block.board.id, current)),
-            Block::Predict(_) | Block::Worksheet(_) => {}
+            Block::History(block) => figures.push((&block.exercise.id, current)),
+            Block::Prediction(_) | Block::Worksheet(_) => {}
         }
     }
     for (id, section_index) in figures {
@@ -148,7 +148,7 @@ fn lesson_target(lesson: &Lesson) -> Target {
         section: None,
         number: lesson.meta.number.to_string(),
         title: lesson.meta.title.clone(),
-        start: 0,
+        start_minute: 0,
         minutes: lesson.meta.minutes,
     }
 }
@@ -159,7 +159,7 @@ fn section_target(lesson: &Lesson, section: &Section, start_minute: u32) -> Targ
         section: Some(section.anchor.clone()),
         number: section.number.clone(),
         title: section.title.clone(),
-        start: start_minute,
+        start_minute,
         minutes: 0,
         ..lesson_target(lesson)
     }

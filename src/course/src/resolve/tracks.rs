@@ -25,7 +25,7 @@ pub(super) fn default_track(lessons: &[&Lesson]) -> Track {
         title: "The whole course".to_owned(),
         blurb: String::new(),
         lessons: lessons.iter().map(|lesson| (lesson.id.clone(), Vec::new())).collect(),
-        arrival: 0,
+        arrival_minutes: 0,
         breaks: BTreeMap::new(),
     }
 }
@@ -44,7 +44,7 @@ fn resolve_track(spec: &TrackSpec, toml: Snippet<'_>, lessons: &[&Lesson], index
             .iter()
             .map(|lesson| (lesson.id.clone(), skipped.remove(&lesson.id).unwrap_or_default()))
             .collect(),
-        arrival: spec.arrival.into(),
+        arrival_minutes: spec.arrival.into(),
         breaks: resolve_breaks(spec, toml),
     }
 }

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use check::measure::{Amount, Measure, WORDS};
+use check::measure::{Amount, MEASURE_PATTERNS, Measure};
 use check::stop;
 use registry::Scenario;
 use sim::{Span, Time};
@@ -103,14 +103,15 @@ fn measure(lab_id: &str, scenario: &Scenario, at: Time, name: Snippet<'_>) -> Op
         return None;
     }
     let Ok(measure) = name.text.parse::<Measure>() else {
-        return location.fail(format!("unknown measure `{}`", name.text), format!("choose from {}", WORDS.join(", ")));
+        return location
+            .fail(format!("unknown measure `{}`", name.text), format!("choose from {}", MEASURE_PATTERNS.join(", ")));
     };
     let mut run = scenario.start().map_err(|error| location.error(error.to_string(), "")).ok()?;
-    if let Err(stopped) = stop::reach(&mut run, at) {
+    if let Err(stopped) = stop::try_seek(&mut run, at) {
         return location
             .fail(format!("this value is at {at}, but in lab `{lab_id}` {stopped}"), "choose an earlier time");
     }
-    measure.of(&run).or_else(|| location.fail(format!("`{}` can't be measured in lab `{lab_id}`", name.text), ""))
+    measure.evaluate(&run).or_else(|| location.fail(format!("`{}` can't be measured in lab `{lab_id}`", name.text), ""))
 }
 
 /// Formats an amount for prose. Durations of a second or more are rounded to tenths of a second.
@@ -118,7 +119,7 @@ fn format_amount(amount: Amount) -> String {
     match amount {
         Amount::Count(count) => group_thousands(&count.to_string()),
         Amount::Percent(percent) => format!("{percent} percent"),
-        Amount::Length(Span(micros)) => {
+        Amount::Duration(Span(micros)) => {
             let tenths = (micros + 50_000) / 100_000;
             match (tenths / 10, tenths % 10) {
                 (0, _) => format!("{} ms", (micros + 500) / 1_000),
@@ -167,7 +168,7 @@ mod tests {
 
     #[test]
     fn amounts_are_formatted_for_prose() {
-        let format_duration = |micros| format_amount(Amount::Length(Span(micros)));
+        let format_duration = |micros| format_amount(Amount::Duration(Span(micros)));
         assert_eq!([0, 18_400, 949_999].map(format_duration), ["0 ms", "18 ms", "950 ms"]);
         assert_eq!([1_000_000, 2_849_999, 12_000_000].map(format_duration), ["1 s", "2.8 s", "12 s"]);
         assert_eq!(format_amount(Amount::Count(3)), "3");

@@ -1,6 +1,5 @@
 //! Controls in prose: their HTML, and their errors.
 
-use labs::code;
 use sim::Action;
 
 use super::fixture;
@@ -59,7 +58,7 @@ fn several_durations_with_one_label_make_a_slider() {
 fn actions_and_moments_make_buttons() {
     let html = render("[Crash *C*](<do:l crash = \"C\">), then [play on](<play:l 2s>).");
     let action = html.split_once("data-do=\"act\" data-value=\"").and_then(|(_, rest)| rest.split('"').next());
-    assert_eq!(code::decode_act(action.unwrap()), Ok(Action::Crash(sim::ProcessId(2).into())));
+    assert_eq!(labs::decode_action(action.unwrap()), Ok(Action::Crash(sim::ProcessId(2).into())));
     assert!(html.contains("data-do=\"play-from\" data-value=\"2000000\">play on</button>"), "{html}");
     assert!(render("[on](<play:l step>)").contains("data-do=\"step-on\""));
 }
@@ -97,7 +96,7 @@ fn actions_without_a_detectable_effect_make_plain_buttons() {
 fn one_press_takes_several_steps() {
     let html = render("[x](<do:l from 2s; pause = 'C'; skip 1100ms; resume = 'C'; play 1s>)");
     let [pause, resume] =
-        [Action::Pause, Action::Resume].map(|action| code::encode_act(&action(sim::ProcessId(2).into())));
+        [Action::Pause, Action::Resume].map(|action| labs::encode_action(&action(sim::ProcessId(2).into())));
     assert!(html.contains(&format!("data-value=\"@2000000 {pause} +1100000 {resume} !1000000\"")), "{html}");
     assert!(render("[x](<do:l set raft.heartbeat = 20 ms; play>)").contains("\"=raft.heartbeat=20ms !\""));
     assert_error("[x](<do:l set raft.pre_vote = maybe>)", "`maybe` is not true or false");

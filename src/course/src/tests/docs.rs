@@ -83,8 +83,8 @@ fn the_examples_are_valid_and_their_claims_hold() {
 
     let page = fixture::read_page(&markdown, &index).unwrap();
     let report = crate::claims::replay_page(&page);
-    let failures: Vec<String> = report.failed.iter().map(ToString::to_string).collect();
-    assert!(report.holds() && report.replayed >= 5, "{}", failures.join("\n"));
+    let failures: Vec<String> = report.failures.iter().map(ToString::to_string).collect();
+    assert!(report.holds() && report.replayed_count >= 5, "{}", failures.join("\n"));
 }
 
 fn read_docs_page(name: &str) -> String {

@@ -86,7 +86,7 @@ fn callouts_and_tables_are_wrapped() {
 fn the_word_count_includes_footnotes_but_not_labs() {
     let lab = "id = 'l'\ntitle = 'Four five'\ncaption = 'Six'\nprotocol = 'raft'\nnodes = ['A', 'B', 'C']";
     let markdown = format!("One two.[^n]\n\n[^n]: Three.\n\n```lab\n{lab}\n```\n");
-    assert_eq!(read_page(&markdown, &index()).unwrap().words, 3);
+    assert_eq!(read_page(&markdown, &index()).unwrap().word_count, 3);
 }
 
 #[test]

@@ -3,7 +3,7 @@
 use std::path::Path;
 
 use check::Predicate;
-use labs::write::{Heading, lab_toml};
+use labs::toml_writer::{LabHeader, to_lab_toml};
 use model::chunks::AnyConfig as _;
 use registry::{ProtocolConfig, random};
 use sim::Time;
@@ -32,10 +32,10 @@ fn a_course_with_every_released_name_is_still_valid() {
 
 #[test]
 fn random_scenarios_have_every_setting_and_every_action() {
-    let heading = Heading { id: "random", title: "T", caption: "C", poster: Time::ZERO, remark: "" };
+    let heading = LabHeader { id: "random", title: "T", caption: "C", poster: Time::ZERO, comment: "" };
     for mut protocol in ProtocolConfig::all() {
         let name = protocol.name();
-        let labs: String = (0..200).map(|seed| lab_toml(&random::scenario(name, seed), &heading)).collect();
+        let labs: String = (0..200).map(|seed| to_lab_toml(&random::scenario(name, seed), &heading)).collect();
 
         let setting_keys =
             setting_names(protocol.settings().unwrap()).into_iter().filter(|name| !name.starts_with('"'));

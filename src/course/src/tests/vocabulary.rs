@@ -2,8 +2,8 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use check::measure::WORDS;
-use labs::{Control, Drawing, Panel, Size, Thing};
+use check::measure::MEASURE_PATTERNS;
+use labs::{Control, Drawing, ItemIcon, Panel, Size};
 use model::op::{OpKind, ReadMode};
 use model::settings::{FieldRef, Table, entries};
 use serde::de::DeserializeOwned;
@@ -80,9 +80,9 @@ pub(super) fn common_names() -> Vec<String> {
         variants::<Size>(),
         variants::<Panel>(),
         variants::<Control>(),
-        variants::<Thing>(),
+        variants::<ItemIcon>(),
         variants::<Drawing>(),
-        WORDS.iter().filter_map(|measure| measure.split(' ').next()).map(str::to_owned).collect(),
+        MEASURE_PATTERNS.iter().filter_map(|measure| measure.split(' ').next()).map(str::to_owned).collect(),
     ]
     .concat();
     assert!(names.len() > 200, "too few names: has serde's wording changed?");

@@ -2,7 +2,7 @@
 
 use check::history::Level;
 use labs::Claim;
-use labs::board::Board;
+use labs::history_exercise::HistoryExercise;
 use sim::Time;
 
 use super::lab::{AttackClaim, LabBlock};
@@ -13,9 +13,9 @@ pub enum Block {
     /// A stretch of prose: paragraphs, headings, footnotes, callouts, lists, tables and code.
     Html(String),
     Lab(Box<LabBlock>),
-    Predict(Predict),
+    Prediction(Prediction),
     Notes(SpeakerNotes),
-    Board(Box<BoardBlock>),
+    History(Box<HistoryBlock>),
     Worksheet(Worksheet),
 }
 
@@ -24,19 +24,19 @@ impl Block {
     pub(super) fn activity_minutes(&self) -> usize {
         match self {
             Self::Html(_) | Self::Notes(_) => 0,
-            Self::Predict(_) => 1,
+            Self::Prediction(_) => 1,
             Self::Worksheet(_) => 5,
-            Self::Board(block) if block.board.aim.is_none() => 3,
+            Self::History(block) if block.exercise.challenge.is_none() => 3,
             Self::Lab(block) if block.lab.challenge.is_none() => 4,
-            Self::Board(_) | Self::Lab(_) => 7,
+            Self::History(_) | Self::Lab(_) => 7,
         }
     }
 }
 
 /// A `history` block: a client history that the reader can edit, with the lesson's claims about it.
 #[derive(Clone, Debug, PartialEq)]
-pub struct BoardBlock {
-    pub board: Board,
+pub struct HistoryBlock {
+    pub exercise: HistoryExercise,
     /// The consistency models that it is claimed to satisfy.
     pub holds: Vec<Level>,
     /// The consistency models that it is claimed to violate.
@@ -46,7 +46,7 @@ pub struct BoardBlock {
 
 /// A `predict` block: a multiple-choice question that the reader answers before a lab or a history reveals the answer.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Predict {
+pub struct Prediction {
     /// Unique on the page.
     pub id: String,
     /// HTML.
@@ -58,21 +58,21 @@ pub struct Predict {
     /// An index into `choices`.
     pub answer: usize,
     /// The id of the lab or history on the same page that reveals the answer.
-    pub plate: String,
+    pub figure_id: String,
     /// The time at which the lab reveals it; `None` for a history or an attack.
     pub at: Option<Time>,
     /// The attack on the lab that reveals it, if any.
     pub attack: Option<Box<AttackClaim>>,
     /// The explanation, as HTML.
-    pub because: String,
+    pub explanation: String,
     /// Claims about the lab that back the answer. A history carries its own.
     pub claims: Vec<Claim>,
     pub line: usize,
 }
 
-impl Predict {
+impl Prediction {
     /// Returns the position of the right answer in display order.
-    pub fn answer_shown(&self) -> usize {
+    pub fn answer_position(&self) -> usize {
         self.order.iter().position(|index| *index == self.answer).unwrap_or(self.answer)
     }
 }
@@ -85,7 +85,7 @@ pub struct Recall {
     /// HTML.
     pub answer: String,
     /// The id of the earlier lesson.
-    pub from: String,
+    pub lesson: String,
     pub line: usize,
 }
 

@@ -22,9 +22,9 @@ pub struct Course {
     pub glossary: Vec<Term>,
     pub routes: Vec<Route>,
     pub symptoms: Vec<Symptom>,
-    pub moved: Vec<Moved>,
+    pub redirects: Vec<Redirect>,
     /// Sorted by edition, oldest first.
-    pub frozen: Vec<FrozenLabs>,
+    pub frozen_labs: Vec<FrozenLabs>,
     pub repairs: Vec<Repair>,
     /// Problems that don't stop the course from working. [`crate::teaching_warnings`] includes them.
     pub warnings: Vec<Problem>,
@@ -56,7 +56,7 @@ impl Course {
 
     /// Returns the version of a lab that frames of an edition show: a frozen one if there is one, or else `block` itself.
     pub fn lab_in_edition<'a>(&'a self, edition: u32, lesson: &str, block: &'a LabBlock) -> &'a LabBlock {
-        self.frozen
+        self.frozen_labs
             .iter()
             .filter(|frozen| frozen.edition >= edition && frozen.lesson == lesson)
             .flat_map(|frozen| &frozen.labs)
@@ -105,7 +105,7 @@ pub struct Home {
 
 /// A redirect from a lesson's former path. Both paths are relative to the site's root: `agreement/electing-a-leader/`.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Moved {
+pub struct Redirect {
     pub from: String,
     pub to: String,
 }

@@ -6,9 +6,9 @@ pub struct Term {
     pub id: String,
     pub term: String,
     /// Other forms that a lesson may use.
-    pub also: Vec<String>,
+    pub aliases: Vec<String>,
     /// Spellings that are an error in a lesson.
-    pub not: Vec<String>,
+    pub forbidden_forms: Vec<String>,
     /// HTML without links.
     pub definition: String,
     /// The id of the lesson that introduces the term. It may be empty, or name a lesson that the course omits.

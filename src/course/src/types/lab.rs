@@ -2,11 +2,11 @@
 
 use std::collections::BTreeSet;
 
-use check::hunt::Mix;
+use check::hunt::FaultMix;
 use labs::attack::{Preset, Target};
-use labs::{Claim, Lab, LessonText, pace};
+use labs::{Claim, Lab, LessonText, slowdown_to_fit};
 use registry::Scenario;
-use sim::{By, Span, Time};
+use sim::{Initiator, Span, Time};
 
 /// The real time for which a lab plays before the fault that a question is about.
 const LEAD_IN_US: u64 = 2_000_000;
@@ -15,7 +15,7 @@ const LEAD_IN_US: u64 = 2_000_000;
 pub struct LabBlock {
     pub lab: Lab,
     /// The `from` of the question that precedes the lab, if it has one.
-    pub asked_from: Option<Time>,
+    pub question_start: Option<Time>,
     pub claims: Vec<Claim>,
     /// The one idea that the lab shows, as HTML; may be empty.
     pub point: String,
@@ -25,13 +25,13 @@ pub struct LabBlock {
     /// The line of each sentence in `lesson_text`.
     pub sentence_lines: Vec<usize>,
     /// The lab's row of controls, as HTML: up to three `div.row-control`. Switches reflect the moment at which it opens.
-    pub row: String,
+    pub control_row: String,
     /// Whether the author declares that the challenge depends on the lab's seed.
     pub by_luck: bool,
     pub solution_why: Option<SolutionWhy>,
-    pub prevented: Option<Prevented>,
+    pub prevention: Option<Prevention>,
     /// The moments that links anywhere in the course point to.
-    pub linked: BTreeSet<Time>,
+    pub linked_moments: BTreeSet<Time>,
     pub line: usize,
 }
 
@@ -42,12 +42,13 @@ impl LabBlock {
     /// before the last scripted fault, at a speed that reaches the answer within twenty seconds.
     pub fn opening(&self) -> Lab {
         let mut lab = self.lab.clone();
-        if let Some(answered_at) = self.lesson_text.answered {
-            let faults = lab.scenario.script.iter().filter(|step| step.by == By::Lesson && step.action.does_harm());
+        if let Some(answered_at) = self.lesson_text.answer_time {
+            let faults =
+                lab.scenario.script.iter().filter(|step| step.by == Initiator::Lesson && step.action.is_fault());
             let last_fault = faults.map(|fault| fault.at).filter(|at| *at < answered_at).max().unwrap_or_default();
-            let before_fault = last_fault - Span(LEAD_IN_US / u64::from(lab.slowed.max(1)));
-            lab.poster = self.asked_from.unwrap_or(lab.poster.min(before_fault));
-            lab.slowed = lab.slowed.min(pace(answered_at.since(lab.poster)));
+            let before_fault = last_fault - Span(LEAD_IN_US / u64::from(lab.slowdown.max(1)));
+            lab.poster = self.question_start.unwrap_or(lab.poster.min(before_fault));
+            lab.slowdown = lab.slowdown.min(slowdown_to_fit(answered_at.since(lab.poster)));
         }
         lab
     }
@@ -64,13 +65,13 @@ pub struct SolutionWhy {
 
 /// A claim that other settings make a challenge impossible, with the bounds of the search that tests it.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Prevented {
+pub struct Prevention {
     /// The lab's scenario with those settings.
     pub scenario: Scenario,
-    pub seeds: u32,
+    pub seed_count: u32,
     /// The limit on random faults and requests for each seed.
-    pub faults: u32,
-    pub mix: Mix,
+    pub max_faults: u32,
+    pub mix: FaultMix,
     pub line: usize,
 }
 
@@ -83,13 +84,13 @@ pub struct AttackClaim {
     pub target: Target,
     /// The options that are passed to the page.
     pub preset: Preset,
-    pub expected: Option<Expected>,
+    pub expected: Option<ExpectedOutcome>,
     pub line: usize,
 }
 
 /// The outcome that an author claims for an attack.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Expected {
+pub enum ExpectedOutcome {
     Survives,
     /// A promise breaks within this many runs.
     BreaksWithin(u32),

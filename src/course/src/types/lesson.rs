@@ -46,7 +46,7 @@ pub struct Meta {
 pub struct Incident {
     pub title: String,
     /// The organisation that it happened to.
-    pub who: String,
+    pub organisation: String,
     /// Free text, such as `1 May 2020`.
     pub date: String,
     /// The organisation's own report.

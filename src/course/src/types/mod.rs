@@ -14,10 +14,10 @@ pub mod routes;
 pub mod worksheet;
 mod workshops;
 
-pub use blocks::{Block, BoardBlock, Predict, Recall, SpeakerNotes};
-pub use course::{Course, Entry, FrozenLabs, Home, Moved, Part};
+pub use blocks::{Block, HistoryBlock, Prediction, Recall, SpeakerNotes};
+pub use course::{Course, Entry, FrozenLabs, Home, Part, Redirect};
 pub use glossary::Term;
-pub use lab::{AttackClaim, Expected, LabBlock, Prevented, SolutionWhy};
+pub use lab::{AttackClaim, ExpectedOutcome, LabBlock, Prevention, SolutionWhy};
 pub use lesson::{Incident, Lesson, Meta, Source};
 pub use page::{Origin, Page, Practice, Section, UnsourcedNumber};
 pub use repair::Repair;

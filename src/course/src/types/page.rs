@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use super::blocks::{Block, BoardBlock, Predict, Recall, SpeakerNotes};
+use super::blocks::{Block, HistoryBlock, Prediction, Recall, SpeakerNotes};
 use super::lab::{AttackClaim, LabBlock};
 use crate::problem::Markup;
 
@@ -23,10 +23,10 @@ pub struct Page {
     /// The ids of the glossary terms that the prose marks.
     pub terms: Vec<String>,
     /// Counts prose, footnotes and `real` blocks.
-    pub words: usize,
-    pub bare: Vec<UnsourcedNumber>,
+    pub word_count: usize,
+    pub unsourced_numbers: Vec<UnsourcedNumber>,
     /// The number of systems in `real` blocks.
-    pub real_systems: usize,
+    pub real_system_count: usize,
     pub practice: Option<Practice>,
     /// The attacks that controls in the prose start.
     pub attacks: Vec<AttackClaim>,
@@ -51,16 +51,16 @@ impl Page {
         })
     }
 
-    pub fn boards(&self) -> impl Iterator<Item = &BoardBlock> {
+    pub fn histories(&self) -> impl Iterator<Item = &HistoryBlock> {
         self.body.iter().filter_map(|block| match block {
-            Block::Board(history) => Some(history.as_ref()),
+            Block::History(history) => Some(history.as_ref()),
             _ => None,
         })
     }
 
-    pub fn predicts(&self) -> impl Iterator<Item = &Predict> {
+    pub fn predictions(&self) -> impl Iterator<Item = &Prediction> {
         self.body.iter().filter_map(|block| match block {
-            Block::Predict(prediction) => Some(prediction),
+            Block::Prediction(prediction) => Some(prediction),
             _ => None,
         })
     }
@@ -79,7 +79,7 @@ impl Page {
     /// Estimates how long the optional exercises take, if there are any.
     pub fn practice_minutes(&self) -> Option<usize> {
         let practice = self.practice?;
-        Some(estimate_minutes(&self.body[practice.first_block..], self.words - practice.words_before))
+        Some(estimate_minutes(&self.body[practice.first_block..], self.word_count - practice.words_before))
     }
 
     /// Estimates how long the page takes without its optional exercises.
@@ -89,7 +89,7 @@ impl Page {
     }
 
     pub(crate) fn words_before_practice(&self) -> usize {
-        self.practice.map_or(self.words, |practice| practice.words_before)
+        self.practice.map_or(self.word_count, |practice| practice.words_before)
     }
 
     pub(crate) fn minutes_in_speaker_notes(&self) -> u32 {

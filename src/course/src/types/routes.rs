@@ -30,7 +30,7 @@ pub struct Stop {
 pub struct Symptom {
     pub text: String,
     /// Extra search terms.
-    pub also: Vec<String>,
+    pub keywords: Vec<String>,
     pub target: Target,
 }
 
@@ -49,7 +49,7 @@ pub struct Target {
     pub number: String,
     pub title: String,
     /// Minutes since the start of the lesson.
-    pub start: u32,
+    pub start_minute: u32,
     /// The duration; 0 for a section without speaker notes.
     pub minutes: u32,
 }

@@ -31,7 +31,7 @@ impl Worksheet {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Question {
     pub id: String,
-    pub ask: String,
+    pub text: String,
     /// The id and the text of each choice.
     pub choices: Vec<(String, String)>,
 }
@@ -55,13 +55,13 @@ impl Topic {
 pub struct Decision {
     pub title: String,
     /// Conditions that must all hold: a question's index, with the indices of the accepted choices.
-    pub when: Vec<(usize, Vec<usize>)>,
+    pub conditions: Vec<(usize, Vec<usize>)>,
     /// The reasons and the costs.
     pub text: String,
 }
 
 impl Decision {
     fn matches(&self, answers: &[usize]) -> bool {
-        self.when.iter().all(|(question, accepted)| accepted.contains(&answers[*question]))
+        self.conditions.iter().all(|(question, accepted)| accepted.contains(&answers[*question]))
     }
 }

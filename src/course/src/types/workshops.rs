@@ -23,7 +23,7 @@ pub struct Track {
     /// The ids of written lessons, each with the anchors of the sections to skip.
     pub lessons: Vec<(String, Vec<String>)>,
     /// The minutes before the first lesson, in which people arrive and open the course.
-    pub arrival: u32,
+    pub arrival_minutes: u32,
     /// The minutes of each break, by the id of the lesson that it follows.
     pub breaks: BTreeMap<String, u32>,
 }

@@ -1,14 +1,14 @@
 //! Attacks on labs: their reports, and the `attack:` links that start them from a lesson.
 
-use check::hunt::{self, Judge, Options};
+use check::hunt::{self, HuntOptions, RunChecker};
 use labs::attack::{self, FaultGroup, Outcome, Plan, Report, Target};
 use registry::Scenario;
 
-use crate::common::{COURSE, HOME, map, read};
+use crate::common::{COURSE, HOME, manifest, read};
 
 fn lab_target(lab: &str) -> Target {
     let block = COURSE.lesson("finding-the-bug").and_then(|lesson| lesson.page.lab(lab)).expect("the lab exists");
-    Target { run: block.lab.scenario.clone(), declared: None }
+    Target { scenario: block.lab.scenario.clone(), declared_promise: None }
 }
 
 fn run_attack(target: &Target, plan: &Plan) -> Vec<Report> {
@@ -20,31 +20,37 @@ fn run_attack(target: &Target, plan: &Plan) -> Vec<Report> {
 #[test]
 fn an_attack_finds_the_same_seed_as_a_hunt_and_its_counterexample_replays() {
     let target = lab_target("second-bug");
-    let plan = Plan { runs: 2_000, ..Plan::default() };
+    let plan = Plan { run_count: 2_000, ..Plan::default() };
     let Some(Report::Shrunk(counterexample)) = run_attack(&target, &plan).pop() else {
         panic!("the attack found nothing")
     };
-    let options = Options { seeds: 1..2_001, until: target.run.until, jobs: 2, ..Options::default() };
-    let hunt::Outcome::Found(hunted) = hunt::hunt(&target.run, &options, |_| {}).unwrap() else {
+    let options = HuntOptions { seeds: 1..2_001, until: target.scenario.until, jobs: 2, ..HuntOptions::default() };
+    let hunt::HuntOutcome::Found(hunted) = hunt::hunt(&target.scenario, &options, |_| {}).unwrap() else {
         panic!("the hunt found nothing")
     };
     assert_eq!(
-        (hunted.seed, &hunted.staged),
-        (counterexample.number.into(), &target.staged_run(&plan, counterexample.number))
+        (hunted.seed, &hunted.original),
+        (counterexample.run_number.into(), &target.generate_run(&plan, counterexample.run_number))
     );
 
     let (shrunk, at) = labs::decode_run(&counterexample.code).unwrap();
-    assert!(shrunk.nodes == target.run.nodes && shrunk.script.len() < hunted.staged.script.len());
-    let violation = Judge::default().judge(&shrunk).unwrap().broken.unwrap();
-    assert_eq!((violation.promise, violation.at, violation.facts), (counterexample.promise, at, counterexample.facts));
+    assert!(shrunk.nodes == target.scenario.nodes && shrunk.script.len() < hunted.original.script.len());
+    let violation = RunChecker::default().check(&shrunk).unwrap().broken.unwrap();
+    assert_eq!(
+        (violation.promise, violation.at, violation.description),
+        (counterexample.promise, at, counterexample.description)
+    );
 }
 
 #[test]
 fn only_the_chosen_faults_are_injected() {
     for group in FaultGroup::ALL {
         let reports = run_attack(
-            &Target { run: Scenario { script: Vec::new(), ..lab_target("two-judges").run }, declared: None },
-            &Plan { runs: 20, faults: vec![group], ..Plan::default() },
+            &Target {
+                scenario: Scenario { script: Vec::new(), ..lab_target("two-judges").scenario },
+                declared_promise: None,
+            },
+            &Plan { run_count: 20, faults: vec![group], ..Plan::default() },
         );
         let marks = reports.iter().flat_map(|report| if let Report::Run(run) = report { &run.marks[..] } else { &[] });
         let groups: Vec<_> = marks.filter_map(|mark| mark.group).collect();
@@ -63,8 +69,8 @@ fn a_history_that_cannot_be_checked_is_undecided() {
         clients = [{ name = 'c1', write_every = '50ms', does = ['take'] }]
         until = '9s'";
     let (lab, _) = course::lab_file::parse("a.toml", text).unwrap();
-    let plan = Plan { runs: 1, faults: Vec::new(), judges_clients: true, ..Plan::default() };
-    let first = run_attack(&Target { run: lab.scenario, declared: None }, &plan).swap_remove(0);
+    let plan = Plan { run_count: 1, faults: Vec::new(), checks_linearizability: true, ..Plan::default() };
+    let first = run_attack(&Target { scenario: lab.scenario, declared_promise: None }, &plan).swap_remove(0);
     assert!(matches!(&first, Report::Run(run) if matches!(run.outcome, Outcome::Undecided(_))), "{first:?}");
 }
 
@@ -81,7 +87,7 @@ fn a_mistake_in_an_attack_link_is_reported_with_a_fix() {
             until = '9s'
             poster = '1s'";
         let lesson = format!("+++\ntitle = \"One\"\n+++\n\n[Go](<attack:a {link_options}>)\n\n```lab\n{lab}\n```\n");
-        read(&[("course.toml", &map("p", &["one"])), ("home.md", HOME), ("p/one.md", &lesson)])
+        read(&[("course.toml", &manifest("p", &["one"])), ("home.md", HOME), ("p/one.md", &lesson)])
     };
     for (link_options, expected) in
         [("faults cut", "did you mean `cuts`"), ("runs 5", "`runs 200`"), ("survive", "`survives`")]

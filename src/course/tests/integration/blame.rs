@@ -1,13 +1,13 @@
 //! Labs with extra reader actions: a headline blames only the responsible fault, and a command counts only if it took
 //! effect.
 
-use check::Progress;
+use check::GoalProgress;
 use labs::Lab;
 use model::op::Op;
 use model::scenario::Scheduled;
 use model::testing::{A, B, C, ms};
 use registry::Run;
-use sim::{Action, By, ProcessId};
+use sim::{Action, Initiator, ProcessId};
 
 use crate::common::COURSE;
 
@@ -20,7 +20,7 @@ fn run_with_actions(id: &str, actions: &[(u64, Action<Op>)], until_ms: u64) -> R
     let mut scenario = lab(id).scenario.clone();
     scenario.script.extend(actions.iter().map(|(at, action)| Scheduled {
         at: ms(*at),
-        by: By::Reader,
+        by: Initiator::Reader,
         action: action.clone(),
     }));
     scenario.script.sort_by_key(|step| step.at);
@@ -85,11 +85,11 @@ fn the_retry_storm_challenge_needs_more_than_a_restart_and_a_full_ten_seconds() 
     let goals = || lab(id).challenge.iter().flat_map(|challenge| &challenge.goals).map(|named| &named.goal);
     let passed_at = |actions: &[(u64, Action<Op>)]| {
         let mut run = run_with_actions(id, actions, 0);
-        let mut progress = Progress::new(goals());
+        let mut progress = GoalProgress::new(goals());
         (8_000..25_000).step_by(100).find(|at| {
             run.seek(ms(*at));
             progress.update(goals(), &run);
-            progress.passed()
+            progress.is_passed()
         })
     };
     let crash = (8_100, Action::Crash(A.into()));

@@ -43,7 +43,7 @@ pub(crate) fn read_with(stock: &Stock, files: &[(&str, &str)]) -> Result<Course,
 }
 
 /// Returns the manifest of a course with one part. The title of the part and of each lesson is its id, capitalized.
-pub(crate) fn map(part: &str, lessons: &[&str]) -> String {
+pub(crate) fn manifest(part: &str, lessons: &[&str]) -> String {
     let title = |id: &str| format!("title = \"{}{}\"\nblurb = \"B\"\n", id[..1].to_uppercase(), &id[1..]);
     let lesson =
         |(number, id): (u32, &&str)| format!("\n[[part.lesson]]\nid = \"{id}\"\nnumber = {number}\n{}", title(id));

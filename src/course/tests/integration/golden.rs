@@ -10,7 +10,7 @@ use std::path::{Path, PathBuf};
 use std::{env, fs};
 
 use course::Page;
-use labs::{BadCode, Lab, decode, decode_run, encode, encode_run};
+use labs::{DecodeError, Lab, decode_lab, decode_run, encode_lab, encode_run};
 
 use crate::common::COURSE;
 
@@ -47,8 +47,8 @@ fn version_1_still_decodes() {
     let mut decoded_count = 0;
     for (file, lab) in golden_labs() {
         let Some(code) = read_code(&file, "v1") else { continue };
-        assert_eq!(decode(&code), Ok(lab), "{}", file.display());
-        assert_eq!(decode_run(&code), Err(BadCode::WrongKind), "version 1 had no run codes");
+        assert_eq!(decode_lab(&code), Ok(lab), "{}", file.display());
+        assert_eq!(decode_run(&code), Err(DecodeError::WrongKind), "version 1 had no run codes");
         decoded_count += 1;
     }
     assert_eq!(decoded_count, 3, "version 1 codes are missing");
@@ -62,7 +62,7 @@ fn versions_2_and_3_still_decode() {
             let codes = read_code(&file, &format!("v{version}")).zip(read_code(&file, &format!("run{version}")));
             let Some((lab_code, run_code)) = codes else { continue };
             assert_eq!(decode_run(&run_code), Ok((lab.scenario.clone(), lab.poster)), "{}", file.display());
-            assert_eq!(decode(&lab_code), Ok(lab), "{}", file.display());
+            assert_eq!(decode_lab(&lab_code), Ok(lab), "{}", file.display());
             decoded_count += 1;
         }
         assert_eq!(decoded_count, expected_count, "version {version} codes are missing");
@@ -79,7 +79,7 @@ fn labs_of_earlier_versions_still_have_the_same_run() {
         for line in lines {
             let [id, hash, code] = line[..] else { panic!("a line has an id, a hash and a code") };
             let mut run =
-                decode(code).expect("the code still decodes").scenario.start().expect("the scenario is valid");
+                decode_lab(code).expect("the code still decodes").scenario.start().expect("the scenario is valid");
             run.seek(run.end_time());
             assert_eq!(format!("{:016x}", run.trace_hash()), hash, "{id}");
         }
@@ -89,9 +89,9 @@ fn labs_of_earlier_versions_still_have_the_same_run() {
 #[test]
 fn version_4_lab_codes_are_unchanged() {
     for (file, lab) in golden_labs() {
-        let code = encode(&lab);
+        let code = encode_lab(&lab);
         assert_matches_golden(&file, "v4", &code);
-        assert_eq!(decode(&code), Ok(lab), "{}", file.display());
+        assert_eq!(decode_lab(&code), Ok(lab), "{}", file.display());
     }
 }
 

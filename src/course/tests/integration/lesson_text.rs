@@ -4,7 +4,7 @@ use crate::common;
 
 use course::Course;
 use course::LabBlock;
-use labs::{Said, Thing};
+use labs::{ItemIcon, LessonSentence};
 use sim::{ProcessId, Time};
 
 /// Reads a home page whose lab has extra TOML: top-level keys from line 18, or tables from line 23.
@@ -35,9 +35,9 @@ fn sentences_are_rendered_with_their_values() {
     let block = read_lab(
         "says = [{ at = \"1s\", text = \"*A*'s shop is open.\" }, { at = \"3s\", text = \"{{1 + 1}} lamps, {{shop 3s acknowledged}} sold.\" }]\n",
     );
-    let sentence = |at, text: &str| Said { at: Time(at), text: text.to_owned(), ..Said::default() };
+    let sentence = |at, text: &str| LessonSentence { at: Time(at), text: text.to_owned(), ..LessonSentence::default() };
     assert_eq!(
-        block.lesson_text.says,
+        block.lesson_text.sentences,
         [sentence(1_000_000, "*A*’s shop is open."), sentence(3_000_000, "2 lamps, 1 sold.")]
     );
 }
@@ -66,9 +66,9 @@ fn every_name_in_a_stake_is_looked_up() {
                      thing = \"lamp\"\nthings = \"lamps in stock\"\nsides = { The_west = [\"B\", \"C\"], The_east = [\"A\"] }\n",
     );
     let stake = block.lesson_text.stake;
-    assert_eq!(stake.people.named, [(ProcessId(3), "Ana".to_owned()), (ProcessId(4), "Ben".to_owned())]);
-    let shelf = stake.shelf.unwrap();
-    assert_eq!((shelf.thing, &*shelf.sides[0].0, &*shelf.sides[1].0), (Thing::Lamp, "The_east", "The_west"));
+    assert_eq!(stake.people.names, [(ProcessId(3), "Ana".to_owned()), (ProcessId(4), "Ben".to_owned())]);
+    let shelf = stake.inventory.unwrap();
+    assert_eq!((shelf.icon, &*shelf.sides[0].0, &*shelf.sides[1].0), (ItemIcon::Lamp, "The_east", "The_west"));
     assert_error(
         "[stake]\npeople = { c3 = \"Cleo\" }\n",
         "home.md:24: there is no client `c3` in this lab; did you mean `c1`?",
@@ -81,7 +81,7 @@ fn every_name_in_a_stake_is_looked_up() {
 
 #[test]
 fn a_row_holds_one_to_three_controls() {
-    let row = read_lab("row = [\"*A* [up / down](<do: restart = 'A' | crash = 'A'>)\", \"[Buy](<do: take = { client = 'c1', key = 'stock', count = 1 }>)\"]\n").row;
+    let row = read_lab("row = [\"*A* [up / down](<do: restart = 'A' | crash = 'A'>)\", \"[Buy](<do: take = { client = 'c1', key = 'stock', count = 1 }>)\"]\n").control_row;
     assert!(row.starts_with("<div class=\"row-control\" role=\"group\" aria-label=\"A\"><span><span class=\"nd\">A</span> </span><span class=\"control\" data-evidence=\"shop\" data-switch>"), "{row}");
     assert!(
         row.contains(" aria-pressed=\"true\">up</button>") && row.contains(" aria-pressed=\"false\">down</button>"),

@@ -2,13 +2,13 @@
 
 use std::collections::BTreeMap;
 
-use course::Predict;
+use course::Prediction;
 
 use crate::common::COURSE;
 
 /// A question with its labels from `predictions.txt`. Each label is an index into the question's choices.
 struct LabelledQuestion {
-    predict: &'static Predict,
+    predict: &'static Prediction,
     worst: Option<usize>,
     best: Option<usize>,
     odd_one_out: Option<usize>,
@@ -29,7 +29,7 @@ fn labelled_questions() -> Vec<LabelledQuestion> {
         |letters: &str| -> Vec<usize> { letters.chars().filter_map(|letter| "abcde".find(letter)).collect() };
     let mut questions = Vec::new();
     for lesson in COURSE.lessons() {
-        for predict in lesson.page.predicts() {
+        for predict in lesson.page.predictions() {
             let key = format!("{}#{}", lesson.id, predict.id);
             let line = labels.remove(&*key).unwrap_or_else(|| panic!("add {key} to predictions.txt"));
             let fields: Vec<_> = line.split(' ').map(to_indices).collect();

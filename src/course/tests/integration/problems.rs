@@ -6,7 +6,7 @@ use course::{Course, ProblemKind};
 use crate::common;
 
 fn manifest() -> String {
-    common::map("agreement", &["electing", "copying"])
+    common::manifest("agreement", &["electing", "copying"])
 }
 
 /// A valid lesson. Its lab begins on line 18.
@@ -500,7 +500,7 @@ fn an_unknown_predicate_or_action_gets_a_suggestion() {
     assert_error(
         "that = { leader_in = [\"A\", \"B\"] }",
         &format!("that = {deep}"),
-        "agreement/electing.md:38: predicates stand more than 6 deep in each other",
+        "agreement/electing.md:38: predicates are nested more than 6 deep",
     );
 }
 
@@ -593,7 +593,7 @@ fn a_question_belongs_to_a_lab_of_its_page() {
     );
     let course = read(&manifest(), &format!("{LESSON}{PREDICT}")).unwrap();
     let page = &course.lesson("electing").unwrap().page;
-    let predict = page.predicts().next().unwrap();
+    let predict = page.predictions().next().unwrap();
     assert_eq!(predict.question, "Who leads, <span class=\"nd\">A</span> or <span class=\"nd\">B</span>?");
     assert_eq!((predict.answer, predict.claims.len()), (2, 1));
 }
@@ -621,8 +621,8 @@ because = "So it is."
 fn a_question_is_answered_by_a_lab_or_by_a_history() {
     let read = |from: &str, to: &str| read(&manifest(), &format!("{LESSON}{}", HISTORY.replacen(from, to, 1)));
     let course = read("", "").unwrap();
-    let predict = course.lesson("electing").unwrap().page.predicts().next().unwrap();
-    assert_eq!((&*predict.plate, predict.at), ("stale", None));
+    let predict = course.lesson("electing").unwrap().page.predictions().next().unwrap();
+    assert_eq!((&*predict.figure_id, predict.at), ("stale", None));
     for (from, to, expected) in [
         (
             "history = \"stale\"",
@@ -783,7 +783,7 @@ fn redirect_errors(table: &str) -> String {
 fn a_redirect_must_lead_from_an_unused_path_to_a_written_lesson() {
     let redirect = |from: &str, to: &str| format!("[[moved]]\nfrom = \"{from}\"\nto = \"{to}\"\n");
     let moved =
-        read(&format!("{}\n{}", manifest(), redirect("agreement/choosing/", "electing")), LESSON).unwrap().moved;
+        read(&format!("{}\n{}", manifest(), redirect("agreement/choosing/", "electing")), LESSON).unwrap().redirects;
     assert_eq!((&*moved[0].from, &*moved[0].to), ("agreement/choosing/", "agreement/electing/"));
 
     let chain = redirect("a", "electing") + &redirect("b", "a");
@@ -812,7 +812,11 @@ fn a_link_to_a_moment_names_a_lab_and_a_time_within_its_run() {
     for link in ["#first@1674ms", "lesson:electing#first@1674ms"] {
         let course = read(&manifest(), &lesson_with(link)).unwrap();
         let page = &course.lesson("electing").unwrap().page;
-        assert_eq!(page.lab("first").unwrap().linked.iter().map(|at| at.0).collect::<Vec<_>>(), [1_674_000], "{link}");
+        assert_eq!(
+            page.lab("first").unwrap().linked_moments.iter().map(|at| at.0).collect::<Vec<_>>(),
+            [1_674_000],
+            "{link}"
+        );
         let course::Block::Html(html) = &page.body[0] else { panic!("prose comes first") };
         assert!(html.contains("#lab=first&amp;ms=1674\""), "{html}");
     }

@@ -1,22 +1,22 @@
 //! The labs' promises: attacks break the designs that the lessons show failing, and the fixes survive.
 
-use check::hunt::stage;
-use labs::Attack;
+use check::hunt::with_random_faults;
+use labs::AttackMode;
 use labs::attack::{self, Counterexample, DeclaredPromise, Outcome, Plan, Report, Target};
-use labs::toml_writer::{Heading, lab_toml};
+use labs::toml_writer::{LabHeader, to_lab_toml};
 use model::scenario::Scheduled;
 use model::testing::{ms, seeds};
-use sim::{Action, By, ProcessId, Time};
+use sim::{Action, Initiator, ProcessId, Time};
 
 use crate::common::COURSE;
 
 /// Returns each lab's name in `promises.txt`, its attack mode and its target.
-fn course_labs() -> impl Iterator<Item = (String, &'static Attack, Target)> {
+fn course_labs() -> impl Iterator<Item = (String, &'static AttackMode, Target)> {
     COURSE.lessons().flat_map(|lesson| lesson.page.labs()).map(|block| {
         let lab = &block.lab;
         let attack = &block.lesson_text.attack;
         let lesson: String = lab.number.chars().take_while(char::is_ascii_digit).collect();
-        let target = Target { run: lab.scenario.clone(), declared: DeclaredPromise::of(attack) };
+        let target = Target { scenario: lab.scenario.clone(), declared_promise: DeclaredPromise::decode(attack) };
         (format!("{lesson}/{}", lab.id), attack, target)
     })
 }
@@ -51,13 +51,14 @@ fn expectations() -> Vec<Expectation> {
 /// Finds the first run that doesn't survive, without shrinking it. Returns a result for `promises.txt` and a
 /// description.
 fn first_failure(target: &Target, run_count: u64) -> Option<(&'static str, String)> {
-    target.check().expect("the promise applies");
-    let options = target.options(&target.default_plan());
+    target.validate().expect("the promise applies");
+    let options = target.hunt_options(&target.default_plan());
     (0..=run_count).find_map(|seed| {
-        let run = if seed == 0 { target.own_run() } else { stage(&target.run, seed, &options) };
-        let verdict = options.judge.judge(&run).expect("the scenario is valid");
-        let broken = verdict.broken.map(|violation| (if seed == 0 { "fails" } else { "breaks" }, violation.facts));
-        let (result, description) = broken.or(verdict.stopped.map(|stop| ("undecided", stop.why)))?;
+        let run = if seed == 0 { target.original_run() } else { with_random_faults(&target.scenario, seed, &options) };
+        let verdict = options.checker.check(&run).expect("the scenario is valid");
+        let broken =
+            verdict.broken.map(|violation| (if seed == 0 { "fails" } else { "breaks" }, violation.description));
+        let (result, description) = broken.or(verdict.stopped.map(|stop| ("undecided", stop.reason)))?;
         Some((result, format!("run {seed}: {description}")))
     })
 }
@@ -65,8 +66,8 @@ fn first_failure(target: &Target, run_count: u64) -> Option<(&'static str, Strin
 #[test]
 fn every_lab_has_a_promise_that_can_be_broken_or_no_button() {
     let lines = expectations();
-    for (name, attack, _) in course_labs().filter(|(_, attack, _)| **attack != Attack::Off) {
-        assert_ne!(*attack, Attack::Invariants, "{name} needs a promise, or `attack = false`");
+    for (name, attack, _) in course_labs().filter(|(_, attack, _)| **attack != AttackMode::Off) {
+        assert_ne!(*attack, AttackMode::Invariants, "{name} needs a promise, or `attack = false`");
         let lab_lines = || lines.iter().filter(|line| line.lab == name);
         assert!(
             lab_lines().any(|line| line.settings.is_empty()),
@@ -82,7 +83,7 @@ fn failing_designs_are_found_broken_and_their_fixes_survive() {
     for line in expectations() {
         let mut target = lab_target(line.lab);
         for (key, value) in &line.settings {
-            if let Err(error) = model::dials::set(&mut target.run, key, value) {
+            if let Err(error) = model::dials::set(&mut target.scenario, key, value) {
                 failures.push(format!("{}: {}", line.lab, error.0));
             }
         }
@@ -100,15 +101,15 @@ fn failing_designs_are_found_broken_and_their_fixes_survive() {
 fn parse_target(text: &str) -> Target {
     let (lab, lesson_text) = course::lab_file::parse_with_lesson_text("a.toml", text)
         .unwrap_or_else(|problems| panic!("{text}: {problems:?}"));
-    Target { run: lab.scenario, declared: DeclaredPromise::of(&lesson_text.attack) }
+    Target { scenario: lab.scenario, declared_promise: DeclaredPromise::decode(&lesson_text.attack) }
 }
 
 #[test]
 fn the_file_that_the_page_saves_has_the_same_target() {
-    let header = Heading { id: "a", title: "T", caption: "C", poster: Time::ZERO, remark: "" };
+    let header = LabHeader { id: "a", title: "T", caption: "C", poster: Time::ZERO, comment: "" };
     for (name, _, target) in course_labs() {
-        if let Some(declared) = &target.declared {
-            assert_eq!(parse_target(&(lab_toml(&target.run, &header) + &declared.toml)), target, "{name}");
+        if let Some(declared) = &target.declared_promise {
+            assert_eq!(parse_target(&(to_lab_toml(&target.scenario, &header) + &declared.toml)), target, "{name}");
         }
     }
 }
@@ -124,8 +125,7 @@ fn find_counterexample_within(run_count: u32, target: &Target) -> Option<Counter
         Report::Run(run) => assert!(!matches!(run.outcome, Outcome::Undecided(_)), "{run:?}"),
         _ => {}
     };
-    attack::run(target, &Plan { runs: run_count, ..target.default_plan() }, &mut on_report)
-        .expect("the scenario is valid");
+    attack::run(target, &Plan { run_count, ..target.default_plan() }, &mut on_report).expect("the scenario is valid");
     found
 }
 
@@ -141,9 +141,9 @@ fn a_counterexample_keeps_the_faults_that_its_lab_is_about() {
 /// Attacks a lab in which the reader has applied a fault to a node at the start.
 fn attack_after_fault(lab: &str, fault: fn(sim::Target) -> Action<model::Op>, node: &str) -> Counterexample {
     let mut target = lab_target(lab);
-    let (id, _) = (0..).zip(&target.run.nodes).find(|(_, name)| *name == node).expect("the node exists");
-    target.run.script.push(Scheduled { at: ms(1), by: By::Reader, action: fault(ProcessId(id).into()) });
-    target.run.script.sort_by_key(|scheduled| scheduled.at);
+    let (id, _) = (0..).zip(&target.scenario.nodes).find(|(_, name)| *name == node).expect("the node exists");
+    target.scenario.script.push(Scheduled { at: ms(1), by: Initiator::Reader, action: fault(ProcessId(id).into()) });
+    target.scenario.script.sort_by_key(|scheduled| scheduled.at);
     find_counterexample_within(200, &target).expect("the attack breaks the promise")
 }
 
@@ -159,10 +159,10 @@ fn a_counterexample_leaves_out_the_readers_faults_unless_it_needs_them() {
 fn a_counterexample_uses_the_terms_of_its_labs_story() {
     let card = attack_after_fault("9/the-card", Action::Pause, "B");
     assert_eq!(card.actions, ["At 500 ms, ask Tab1 to place an order", "At 750 ms, ask Tab2 to place an order"]);
-    assert!(card.facts.starts_with("“€ of goods sent” is 60, above the limit of 30"), "{}", card.facts);
+    assert!(card.description.starts_with("“€ of goods sent” is 60, above the limit of 30"), "{}", card.description);
     assert_eq!(card.invariant.as_deref(), Some("Conservation"));
     let twice = attack_after_fault("2/twice", Action::Crash, "D");
-    assert!(twice.facts.contains("card + 30"), "{}", twice.facts);
+    assert!(twice.description.contains("card + 30"), "{}", twice.description);
 }
 
 #[test]
@@ -172,14 +172,14 @@ fn an_attack_sends_only_the_requests_of_the_story() {
         _ => None,
     };
     for (name, _, target) in course_labs() {
-        let Some(declared) = target.declared.as_ref().filter(|declared| declared.promise.has_checks()) else {
+        let Some(declared) = target.declared_promise.as_ref().filter(|declared| declared.promise.has_checks()) else {
             continue;
         };
         let story_requests =
-            target.run.script.iter().map(|scheduled| &scheduled.action).chain(&declared.promise.requests);
+            target.scenario.script.iter().map(|scheduled| &scheduled.action).chain(&declared.promise.requests);
         let story_requests: Vec<_> = story_requests.filter_map(client_and_key).collect();
-        let options = target.options(&target.default_plan());
-        for scheduled in (1..20).flat_map(|seed| stage(&target.run, seed, &options).script) {
+        let options = target.hunt_options(&target.default_plan());
+        for scheduled in (1..20).flat_map(|seed| with_random_faults(&target.scenario, seed, &options).script) {
             assert!(
                 client_and_key(&scheduled.action).is_none_or(|request| story_requests.contains(&request)),
                 "{name}: {scheduled:?}"
@@ -193,12 +193,12 @@ fn amounts_are_rounded_as_far_as_the_failure_allows() {
     let lossy = |share| Action::Shape {
         from: None,
         to: None,
-        both: true,
-        change: Some(sim::Change { loss: Some(sim::Share(share)), ..sim::Change::default() }),
+        both_ways: true,
+        change: Some(sim::LinkOverride { loss: Some(sim::Share(share)), ..sim::LinkOverride::default() }),
     };
     for (harmless, expected) in [(0, 340_000), (340_000, 346_000)] {
-        let mut run = busy_database(&[]).run;
-        run.script.push(Scheduled { at: ms(1), by: By::Lesson, action: lossy(346_867) });
+        let mut run = busy_database(&[]).scenario;
+        run.script.push(Scheduled { at: ms(1), by: Initiator::Lesson, action: lossy(346_867) });
         check::hunt::round_amounts(&mut run, &mut |run| run.script[0].action != lossy(harmless));
         assert_eq!(run.script[0].action, lossy(expected));
     }
@@ -207,7 +207,7 @@ fn amounts_are_rounded_as_far_as_the_failure_allows() {
 #[test]
 fn a_race_is_found_although_the_readers_run_avoids_it() {
     let mut target = lab_target("9/the-card");
-    target.run.script[1].at = ms(2_750);
+    target.scenario.script[1].at = ms(2_750);
     assert_eq!(first_failure(&target, 200).unwrap().0, "breaks");
 }
 
@@ -235,18 +235,18 @@ fn recovery_is_checked_with_the_readers_actions() {
 
     let dead =
         find_counterexample(&busy_database(&[lower_rate, ("38s", "crash = 'D'")])).expect("the database stays down");
-    assert_eq!((dead.number, dead.actions.len()), (1, 2), "shrinking keeps the setting");
+    assert_eq!((dead.run_number, dead.actions.len()), (1, 2), "shrinking keeps the setting");
     let late_restart =
         busy_database(&[pause, resume, ("20s", lower_rate.1), ("21s", "crash = 'D'"), ("22s", "restart = 'D'")]);
-    assert_eq!(find_counterexample(&late_restart).map(|counterexample| counterexample.number), Some(1));
+    assert_eq!(find_counterexample(&late_restart).map(|counterexample| counterexample.run_number), Some(1));
 }
 
 #[test]
 fn bookkeeping_and_promises_that_do_not_apply_are_not_counted() {
     assert!(busy_database(&[]).promise().invariants.is_empty());
     for (name, _, target) in course_labs() {
-        let listed = target.run.start_unchecked().brief_view().invariants;
-        let waived = registry::invariants::waived(&target.run);
+        let listed = target.scenario.start_unchecked().brief_view().invariants;
+        let waived = registry::invariants::waived(&target.scenario);
         for waived_name in &waived {
             assert!(
                 listed.iter().any(|invariant| invariant.name == *waived_name),
@@ -262,10 +262,10 @@ fn bookkeeping_and_promises_that_do_not_apply_are_not_counted() {
         regions.stock = 'refuse'
         promise = {{ text = 'T', invariants = ['{stock}'] }}"
     ));
-    assert_eq!(shop.check(), Ok(()));
-    model::dials::set(&mut shop.run, "regions.stock", "serve").unwrap();
+    assert_eq!(shop.validate(), Ok(()));
+    model::dials::set(&mut shop.scenario, "regions.stock", "serve").unwrap();
     assert!(attack::run(&shop, &Plan::default(), &mut |report| panic!("{report:?}")).is_err());
-    let by_default = Target { declared: None, ..shop }.promise();
+    let by_default = Target { declared_promise: None, ..shop }.promise();
     assert!(by_default.waived.contains(&stock) && !by_default.checked.contains(&stock));
 }
 

@@ -173,7 +173,7 @@ fn replaying_a_shrunk_failure_still_demands_answers() {
         let mut last_report = None;
         attack::repair::run(&repair.exercise.schedules, source, &replay, &mut |report| last_report = Some(report))
             .unwrap();
-        let Some(Report::Replayed { facts: violation, .. }) = last_report else { panic!("{last_report:?}") };
+        let Some(Report::Replayed { violation, .. }) = last_report else { panic!("{last_report:?}") };
         violation
     };
     assert!(replay_violation(&source("wrong-waits-for-ever")).unwrap().contains("still has no answer"));

@@ -17,7 +17,11 @@ fn fixture_course() -> Course {
 #[test]
 fn true_claims_hold() {
     let report = claims::replay(&fixture_course());
-    assert_eq!((report.replayed, report.failed), (5, vec![]), "a claim, two posters, a solution, and doing nothing");
+    assert_eq!(
+        (report.replayed_count, report.failures),
+        (5, vec![]),
+        "a claim, two posters, a solution, and doing nothing"
+    );
 }
 
 #[test]
@@ -56,9 +60,9 @@ fn a_false_claim_is_reported_with_its_line_and_the_actual_state() {
         _ => None,
     });
     let lab = lab.expect("the lab exists");
-    lab.claims = vec![Claim { at: Time(2_900_000), that: Predicate::Leaders(2), by_luck: false, line: 99 }];
+    lab.claims = vec![Claim { at: Time(2_900_000), predicate: Predicate::Leaders(2), by_luck: false, line: 99 }];
     let report = claims::replay(&course);
-    let messages: Vec<String> = report.failed.iter().map(ToString::to_string).collect();
+    let messages: Vec<String> = report.failures.iter().map(ToString::to_string).collect();
     let expected = "lab split: claimed at 2900 ms: 2 leaders at this moment; found: A leads in term 1";
     assert_eq!(messages, [format!("{file}:99: {expected}")]);
 }
@@ -94,8 +98,8 @@ const FLOOD: &str = r#"
 #[test]
 fn claims_about_a_time_that_the_run_never_reaches_fail() {
     let (lab, lab_claims) = course::lab_file::parse("flood.toml", FLOOD).expect("the scenario is valid");
-    let report = claims::replay_alone("flood.toml", 1, &lab, &lab_claims);
-    let failed_claims: Vec<&str> = report.failed.iter().map(|failure| failure.claimed.as_str()).collect();
+    let report = claims::replay_standalone_lab("flood.toml", 1, &lab, &lab_claims);
+    let failed_claims: Vec<&str> = report.failures.iter().map(|failure| failure.claimed.as_str()).collect();
     let expected = [
         "at 10000 ms: every promise holds",
         "that its poster is at 10000 ms",
@@ -103,7 +107,7 @@ fn claims_about_a_time_that_the_run_never_reaches_fail() {
         "that the reader has to do something",
     ];
     assert_eq!(failed_claims, expected);
-    for failure in &report.failed {
+    for failure in &report.failures {
         assert!(failure.found.starts_with("the run stopped at 41"), "{failure}");
     }
 }
@@ -119,17 +123,17 @@ fn missing_and_unnecessary_by_luck_marks_are_reported() {
     // The first leader depends on the seed, but every run starts without one.
     let lucky = || Predicate::LeaderIn(vec!["A".to_owned()]);
     let certain = || Predicate::NoLeaderFor(SpanText(Span(1)));
-    let claim = |(line, that, by_luck)| Claim { at: Time(2_900_000), that, by_luck, line };
+    let claim = |(line, that, by_luck)| Claim { at: Time(2_900_000), predicate: that, by_luck, line };
     split.claims =
         [(1, lucky(), true), (2, lucky(), false), (3, certain(), true), (4, certain(), false)].map(claim).into();
     let report = claims::replay_with_seeds(course.pages(), &claims::SEEDS);
-    let messages: Vec<String> = report.failed.iter().map(ToString::to_string).collect();
-    assert_eq!((report.judged, report.excused, messages.len()), (6, 2, 2), "{messages:#?}");
+    let messages: Vec<String> = report.failures.iter().map(ToString::to_string).collect();
+    assert_eq!((report.checked_count, report.by_luck_count, messages.len()), (6, 2, 2), "{messages:#?}");
     assert!(messages[0].contains(":2: lab split: claimed at 2900 ms: one of A leads; holds with "), "{messages:?}");
     assert!(messages[1].ends_with("holds with all 30 seeds: leave out `by_luck`"), "{messages:?}");
     let two_seed_report = claims::replay_with_seeds(course.pages(), &(0..2));
     assert!(
-        two_seed_report.failed.iter().all(|failure| failure.line == 2),
+        two_seed_report.failures.iter().all(|failure| failure.line == 2),
         "two seeds can't show that a mark is unnecessary"
     );
 }
@@ -139,15 +143,15 @@ fn a_challenge_that_is_unsolved_or_solves_itself_is_reported() {
     let course = fixture_course();
     let lesson = course.lesson("leaders").expect("the lesson exists");
     let mut block = lesson.page.lab("challenge").expect("the lab exists").clone();
-    assert_eq!(claims::replay_lab("x.md", &block).failed, []);
+    assert_eq!(claims::replay_lab("x.md", &block).failures, []);
     let challenge = block.lab.challenge.as_mut().expect("the lab has a challenge");
     challenge.solution.clear();
-    let failures = claims::replay_lab("x.md", &block).failed;
+    let failures = claims::replay_lab("x.md", &block).failures;
     assert_eq!(failures.len(), 1, "{failures:?}");
     assert_eq!(failures[0].claimed, "that its solution reaches the goals");
     let challenge = block.lab.challenge.as_mut().expect("the lab has a challenge");
     challenge.goals[0].goal = Goal::Reach(Predicate::Leaders(1));
-    let failures = claims::replay_lab("x.md", &block).failed;
+    let failures = claims::replay_lab("x.md", &block).failures;
     assert_eq!(failures.len(), 1, "{failures:?}");
     assert_eq!(failures[0].found, "the goals are reached by doing nothing");
 }
@@ -184,7 +188,7 @@ fn a_false_claim_after_a_missed_message_says_when_the_action_would_hit() {
         claim = [{ at = "100ms", that = { leaders = 0 } }]"#;
     let failure_message = |file: &str| {
         let (lab, claims) = course::lab_file::parse("lab.toml", file).unwrap();
-        claims::replay_claims("lab.toml", &lab, &claims).failed.pop().map(|failure| failure.found)
+        claims::replay_claims("lab.toml", &lab, &claims).failures.pop().map(|failure| failure.found)
     };
     let message = failure_message(file).unwrap();
     assert!(message.starts_with("the action at 20 ms missed"), "{message}");

@@ -1,18 +1,18 @@
 //! A lab that is written as TOML reads back unchanged.
 
 use labs::Lab;
-use labs::toml_writer::{Heading, lab_toml};
+use labs::toml_writer::{LabHeader, to_lab_toml};
 use protocol_raft::RaftConfig;
 use registry::ProtocolConfig;
 use registry::random;
-use sim::{Action, By, ClockChange, Network, ProcessId, Scheduled, Target, Time};
+use sim::{Action, ClockChange, Initiator, Network, ProcessId, Scheduled, Target, Time};
 
-const HEADER: Heading<'_> = Heading {
+const HEADER: LabHeader<'_> = LabHeader {
     id: "found",
     title: "Found by \"hunt\"",
     caption: "Line one.\nLine two: C:\\.",
     poster: Time(1_500_000),
-    remark: "Seed 7 breaks election safety.\n\nIt was shrunk.",
+    comment: "Seed 7 breaks election safety.\n\nIt was shrunk.",
 };
 
 fn parse_lab(toml: &str) -> Lab {
@@ -30,7 +30,7 @@ fn random_scenarios_round_trip_as_toml_and_as_codes() {
     {
         let scenario = random::scenario(protocol, seed);
         assert_eq!(scenario.validate(), Ok(()), "{protocol} {seed} should be valid");
-        let toml = lab_toml(&scenario, &HEADER);
+        let toml = to_lab_toml(&scenario, &HEADER);
         assert_eq!(parse_lab(&toml).scenario, scenario, "{protocol} {seed}\n{toml}");
         let code = labs::encode_run(&scenario, Time(seed));
         assert_eq!(labs::decode_run(&code), Ok((scenario, Time(seed))), "{protocol} {seed} as a link");
@@ -39,7 +39,7 @@ fn random_scenarios_round_trip_as_toml_and_as_codes() {
 
 #[test]
 fn the_header_round_trips() {
-    let lab = parse_lab(&lab_toml(&random::scenario("raft", 1), &HEADER));
+    let lab = parse_lab(&to_lab_toml(&random::scenario("raft", 1), &HEADER));
     assert_eq!((&*lab.id, &*lab.title, &*lab.caption), (HEADER.id, HEADER.title, HEADER.caption));
     assert_eq!(lab.poster, HEADER.poster);
 }
@@ -56,11 +56,11 @@ fn the_toml_looks_handwritten() {
     let step = |ms: u64, by, action| Scheduled { at: Time(ms * 1_000), by, action };
     let node_b = || Target::Process(ProcessId(1));
     scenario.script = vec![
-        step(1_000, By::Lesson, Action::Isolate(Target::Role { role: "leader".into(), nth: 0 })),
-        step(1_250, By::Reader, Action::SetClock { who: node_b(), change: ClockChange::Step(-2_000_000) }),
+        step(1_000, Initiator::Lesson, Action::Isolate(Target::Role { role: "leader".into(), index: 0 })),
+        step(1_250, Initiator::Reader, Action::SetClock { target: node_b(), change: ClockChange::Step(-2_000_000) }),
     ];
     assert_eq!(
-        lab_toml(&scenario, &HEADER),
+        to_lab_toml(&scenario, &HEADER),
         r#"# Seed 7 breaks election safety.
 #
 # It was shrunk.

@@ -38,7 +38,7 @@ fn a_target_has_the_number_title_and_minutes_of_its_lesson_or_section() {
         ("leaders#two-labs", (Some("two-labs"), "1.2", "Two labs", 3, 7)),
         ("leaders#split", (Some("split"), "1.2", "Two labs", 3, 7)),
     ] {
-        let Target { anchor, number, title, start, minutes, .. } = read_symptom_target(to).unwrap();
+        let Target { anchor, number, title, start_minute: start, minutes, .. } = read_symptom_target(to).unwrap();
         assert_eq!((anchor.as_deref(), &*number, &*title, start, minutes), expected);
     }
 }

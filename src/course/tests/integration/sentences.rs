@@ -3,13 +3,13 @@
 
 use std::collections::BTreeMap;
 
-use check::hunt::{Kind, Mix, Options, stage};
+use check::hunt::{FaultKind, FaultMix, HuntOptions, with_random_faults};
 use course::{Block, LabBlock, Page};
 use model::dials;
 use model::scenario::Scheduled;
 use model::view::{Role, Status, View};
 use registry::{Run, Scenario};
-use sim::{By, Span, Time};
+use sim::{Initiator, Span, Time};
 
 use crate::common::COURSE;
 
@@ -80,10 +80,14 @@ fn press_control(original: &Scenario, mut now: Time, steps: &str) -> Option<Scen
                 dials::set(&mut scenario, key, value).ok()?;
             }
             ("!", _) => {}
-            _ => scenario.script.push(Scheduled { at: now, by: By::Reader, action: labs::decode_act(step).ok()? }),
+            _ => scenario.script.push(Scheduled {
+                at: now,
+                by: Initiator::Reader,
+                action: labs::decode_action(step).ok()?,
+            }),
         }
     }
-    scenario.script.sort_by_key(|step| (step.at, step.by == By::Reader));
+    scenario.script.sort_by_key(|step| (step.at, step.by == Initiator::Reader));
     Some(scenario)
 }
 
@@ -93,7 +97,7 @@ fn scenario_variants(page: &Page, block: &LabBlock) -> Vec<Scenario> {
     let lab_id_prefix = format!("{}\"", block.lab.id);
     let prose = page.body.iter().filter_map(|block| if let Block::Html(html) = block { Some(html) } else { None });
     let controls = prose
-        .chain([&block.row])
+        .chain([&block.control_row])
         .flat_map(|html| html.split(" data-evidence=\""))
         .filter(|html| html.starts_with(&lab_id_prefix));
     let mut scenarios = vec![original.clone()];
@@ -105,9 +109,14 @@ fn scenario_variants(page: &Page, block: &LabBlock) -> Vec<Scenario> {
             None => press_control(original, block.lab.poster, value),
         }));
     }
-    let options = Options { faults: 8, mix: Mix::of(Kind::all()), until: original.until, ..Options::default() };
-    scenarios.extend((0..SEED_COUNT).map(|seed| stage(original, seed, &options)));
-    scenarios.extend(block.lab.solved());
+    let options = HuntOptions {
+        faults_max: 8,
+        mix: FaultMix::from_kinds(FaultKind::all()),
+        until: original.until,
+        ..HuntOptions::default()
+    };
+    scenarios.extend((0..SEED_COUNT).map(|seed| with_random_faults(original, seed, &options)));
+    scenarios.extend(block.lab.solved_scenario());
     let mut distinct = Vec::new();
     for scenario in scenarios {
         if !distinct.contains(&scenario) {

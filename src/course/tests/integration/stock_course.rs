@@ -1,6 +1,6 @@
 //! The structure of the stock course. `cargo xtask test` replays its claims in a separate step.
 
-use course::{Page, Predict};
+use course::{Page, Prediction};
 
 use crate::common::COURSE;
 
@@ -15,7 +15,7 @@ fn the_course_reads_without_a_problem() {
 #[test]
 fn no_answer_position_is_a_good_guess() {
     let course = &*COURSE;
-    let answers: Vec<usize> = course.pages().flat_map(Page::predicts).map(Predict::answer_shown).collect();
+    let answers: Vec<usize> = course.pages().flat_map(Page::predictions).map(Prediction::answer_position).collect();
     for position in 0..5 {
         let right_count = answers.iter().filter(|answer| **answer == position).count();
         assert!(
@@ -37,6 +37,6 @@ fn every_lesson_is_in_a_track() {
 #[test]
 fn each_track_has_time_to_arrive_and_a_break() {
     for track in &COURSE.workshops.as_ref().expect("there is a page for hosts").tracks {
-        assert!(track.arrival >= 15 && !track.breaks.is_empty(), "{}", track.title);
+        assert!(track.arrival_minutes >= 15 && !track.breaks.is_empty(), "{}", track.title);
     }
 }

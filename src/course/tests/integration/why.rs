@@ -2,12 +2,12 @@
 
 use course::LabBlock;
 use course::claims;
-use labs::Said;
+use labs::LessonSentence;
 use model::scenario::Scheduled;
 use model::view::Status;
 use model::{Op, dials};
 use registry::Scenario;
-use sim::{Action, By, ProcessId, Span, Time};
+use sim::{Action, Initiator, ProcessId, Span, Time};
 
 use crate::common::COURSE;
 
@@ -18,7 +18,7 @@ fn every_lab_has_a_because_claim() {
         let solution_causes = block.solution_why.iter().map(|why| &why.because);
         block
             .lesson_text
-            .says
+            .sentences
             .iter()
             .map(|sentence| &sentence.because)
             .chain(solution_causes)
@@ -34,8 +34,9 @@ fn failure_messages(why: &str, because: &str) -> Vec<String> {
     let mut block = lab_block("lost-vote").clone();
     let why = why.to_owned();
     let because = vec![because.to_owned()];
-    block.lesson_text.says = vec![Said { at: block.lab.scenario.until, why, because, ..Said::default() }];
-    claims::replay_lab("", &block).failed.into_iter().map(|failure| failure.found).collect()
+    block.lesson_text.sentences =
+        vec![LessonSentence { at: block.lab.scenario.until, why, because, ..LessonSentence::default() }];
+    claims::replay_lab("", &block).failures.into_iter().map(|failure| failure.found).collect()
 }
 
 #[test]
@@ -56,8 +57,8 @@ fn a_false_claim_is_reported_with_the_actual_causes() {
 #[test]
 fn a_false_claim_names_the_line_of_its_sentence() {
     let mut block = lab_block("lost-vote").clone();
-    block.lesson_text.says[1].why = "takes a snapshot".to_owned();
-    let lines: Vec<usize> = claims::replay_lab("", &block).failed.iter().map(|failure| failure.line).collect();
+    block.lesson_text.sentences[1].why = "takes a snapshot".to_owned();
+    let lines: Vec<usize> = claims::replay_lab("", &block).failures.iter().map(|failure| failure.line).collect();
     assert_eq!(lines, [block.sentence_lines[1]]);
     assert!(lines[0] > block.line);
 }
@@ -71,7 +72,7 @@ fn scenario_of(id: &str) -> Scenario {
 }
 
 fn add_reader_action(scenario: &mut Scenario, at: Time, action: Action<Op>) {
-    scenario.script.push(Scheduled { at, by: By::Reader, action });
+    scenario.script.push(Scheduled { at, by: Initiator::Reader, action });
     scenario.script.sort_by_key(|step| step.at);
 }
 
@@ -163,7 +164,7 @@ fn a_shop_that_has_missed_the_price_is_named_once_all_is_quiet() {
 fn a_false_claim_on_a_solution_is_found() {
     let mut block = lab_block("break-the-shop").clone();
     block.solution_why.as_mut().expect("the solution has a `why`").because = vec!["You crash DNS".to_owned()];
-    let [failure] = &claims::replay_lab("", &block).failed[..] else {
+    let [failure] = &claims::replay_lab("", &block).failures[..] else {
         panic!("expected one failure, as DNS never crashes")
     };
     assert!(failure.found.contains("You crash auth"), "{failure}");
@@ -218,7 +219,7 @@ fn a_price_that_the_store_never_got_is_not_the_latest() {
 #[test]
 fn no_last_sentence_outlives_its_figures() {
     let is_stale = |block: &&LabBlock| {
-        let Some(last) = block.lesson_text.says.last().filter(|last| !last.why.is_empty()) else { return false };
+        let Some(last) = block.lesson_text.sentences.last().filter(|last| !last.why.is_empty()) else { return false };
         let mut run = block.lab.scenario.start().expect("the scenario is valid");
         let [soon, end] = [last.at + Span::from_secs(10), run.end_time()].map(|at| {
             run.seek(at.min(run.end_time()));
@@ -237,7 +238,7 @@ fn no_last_sentence_outlives_its_figures() {
 fn a_sentence_can_name_a_message_by_its_moment() {
     let mut block = lab_block("one-slow-call").clone();
     block.claims.clear();
-    assert_eq!(claims::replay_lab("", &block).failed, []);
-    block.lesson_text.says.iter_mut().for_each(|sentence| sentence.why_at = None);
-    assert!(claims::replay_lab("", &block).failed[0].found.starts_with("nothing that happens by"));
+    assert_eq!(claims::replay_lab("", &block).failures, []);
+    block.lesson_text.sentences.iter_mut().for_each(|sentence| sentence.why_at = None);
+    assert!(claims::replay_lab("", &block).failures[0].found.starts_with("nothing that happens by"));
 }

@@ -1,8 +1,10 @@
 //! Turns a linearizability violation into a history exercise, so that the reader can drag its operations around.
 
-use check::history::{Answer, Call, Datum, End, History, Level, Op, Verdict, Witness};
+use check::history::{Call, Completion, Datum, History, Level, Op, Response, Verdict, Witness};
 use labs::file_reader_report;
-use labs::history_exercise::{self, ACTS_MAX, Act, Board, Does, PROCESSES_MAX, WORD_MAX};
+use labs::history_exercise::{
+    self, Access, HistoryExercise, KEY_VALUE_CHARS_MAX, OPERATIONS_MAX, Operation, PROCESSES_MAX,
+};
 
 /// The length of the exercise's time axis.
 const UNTIL: u32 = 100;
@@ -13,32 +15,32 @@ const NAME_CHARS_MAX: usize = 3;
 
 /// Returns `None` unless the witness consists of a few reads and writes of short values, which still contradict each
 /// other without the rest of the history.
-pub(super) fn from_witness(history: &History, witness: &Witness) -> Option<file_reader_report::Board> {
-    let ops: Vec<&Op> = witness.core.iter().map(|&index| &history.ops()[index as usize]).collect();
+pub(super) fn from_witness(history: &History, witness: &Witness) -> Option<file_reader_report::EncodedExercise> {
+    let ops: Vec<&Op> = witness.counterexample.iter().map(|&index| &history.ops()[index as usize]).collect();
     let name = |process: u32| history.processes()[process as usize].as_str();
     let mut processes: Vec<u32> = ops.iter().map(|op| op.process).collect();
     // Sorting by length first puts `C2` before `C10`.
     processes.sort_by_key(|&process| (name(process).len(), name(process), process));
     processes.dedup();
-    if !(2..=ACTS_MAX).contains(&ops.len()) || processes.len() > PROCESSES_MAX {
+    if !(2..=OPERATIONS_MAX).contains(&ops.len()) || processes.len() > PROCESSES_MAX {
         return None;
     }
 
     let names: Vec<&str> = processes.iter().copied().map(name).collect();
     let lanes = label_lanes(&names);
-    let exercise = Board {
+    let exercise = HistoryExercise {
         id: "dropped-board".to_owned(),
         title: String::new(),
         number: String::new(),
         caption: String::new(),
         processes: lanes.iter().map(|(label, _)| label.clone()).collect(),
-        acts: lay_out_operations(history, &ops, &processes)?,
+        operations: lay_out_operations(history, &ops, &processes)?,
         until: UNTIL,
-        ask: Level::ALL.to_vec(),
-        aim: None,
+        levels: Level::ALL.to_vec(),
+        challenge: None,
     };
     is_minimal_violation(&exercise)
-        .then(|| file_reader_report::Board { code: history_exercise::encode(&exercise), lanes })
+        .then(|| file_reader_report::EncodedExercise { code: history_exercise::encode(&exercise), lanes })
 }
 
 /// Returns `(label, name)` for each process. If any name is too long, all lanes are labelled with letters.
@@ -53,11 +55,12 @@ fn label_lanes(names: &[&str]) -> Vec<(String, String)> {
 }
 
 /// Spreads the requests and responses evenly over the time axis, in their original order.
-fn lay_out_operations(history: &History, ops: &[&Op], processes: &[u32]) -> Option<Vec<Act>> {
-    let response_position = |op: &Op| op.ended.filter(|_| op.end != End::Unknown).map(|ended| ended.place);
+fn lay_out_operations(history: &History, ops: &[&Op], processes: &[u32]) -> Option<Vec<Operation>> {
+    let response_position =
+        |op: &Op| op.ended.filter(|_| op.completion != Completion::Unknown).map(|ended| ended.position);
     let mut positions = Vec::new();
     for op in ops {
-        positions.push(op.invoked.place);
+        positions.push(op.invoked.position);
         positions.extend(response_position(op));
     }
     positions.sort_unstable();
@@ -70,10 +73,10 @@ fn lay_out_operations(history: &History, ops: &[&Op], processes: &[u32]) -> Opti
     let mut operations = Vec::new();
     for op in ops {
         let lane = processes.iter().position(|&process| process == op.process)?;
-        operations.push(Act {
-            by: u8::try_from(lane).ok()?,
-            does: to_access(history, op)?,
-            from: time_at(op.invoked.place)?,
+        operations.push(Operation {
+            process: u8::try_from(lane).ok()?,
+            access: to_access(history, op)?,
+            from: time_at(op.invoked.position)?,
             to: response_position(op).and_then(time_at),
         });
     }
@@ -82,24 +85,24 @@ fn lay_out_operations(history: &History, ops: &[&Op], processes: &[u32]) -> Opti
 
 /// Whether the violation involves every operation. It doesn't if a read's write was left out, because that read then
 /// fails on its own.
-fn is_minimal_violation(exercise: &Board) -> bool {
-    let history = history_exercise::history(&exercise.processes, &exercise.acts);
-    let report = history_exercise::report(&history, &[Level::Linearizable]);
+fn is_minimal_violation(exercise: &HistoryExercise) -> bool {
+    let history = history_exercise::to_history(&exercise.processes, &exercise.operations);
+    let report = history_exercise::check_levels(&history, &[Level::Linearizable]);
     match report.as_ref().and_then(|report| report.verdict(Level::Linearizable)) {
-        Some(Verdict::Fails(witness)) => witness.core.len() == exercise.acts.len(),
+        Some(Verdict::Fails(witness)) => witness.counterexample.len() == exercise.operations.len(),
         _ => false,
     }
 }
 
-fn to_access(history: &History, op: &Op) -> Option<Does> {
-    let (is_write, value) = match (op.call, op.answer()) {
+fn to_access(history: &History, op: &Op) -> Option<Access> {
+    let (is_write, value) = match (op.call, op.response()) {
         (Call::Write(value), _) if *history.value(value) != Datum::Nil => (true, value),
-        (Call::Read, Some(Answer::Found(value))) => (false, value),
+        (Call::Read, Some(Response::Found(value))) => (false, value),
         _ => return None,
     };
     // All operations in a witness have the same key, so it is safe to rename one that doesn't fit.
     let key = to_short_text(history.key(op.key)).filter(|key| !key.is_empty()).unwrap_or_else(|| "x".to_owned());
-    Some(Does { writes: is_write, key, value: to_short_text(history.value(value))? })
+    Some(Access { is_write, key, value: to_short_text(history.value(value))? })
 }
 
 /// Returns `None` if the key or value is too long for an exercise.
@@ -109,5 +112,5 @@ fn to_short_text(datum: &Datum) -> Option<String> {
         Datum::Text(text) if !text.is_empty() => text.clone(),
         other => other.to_string(),
     };
-    (text.chars().count() <= WORD_MAX).then_some(text)
+    (text.chars().count() <= KEY_VALUE_CHARS_MAX).then_some(text)
 }

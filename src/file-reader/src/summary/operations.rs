@@ -1,8 +1,8 @@
 //! Summarizes a history of single operations.
 
-use check::history::{self, Call, End, History, Op, Report, Witness};
+use check::history::{self, Call, Completion, History, Op, Report, Witness};
 use history_formats::report;
-use labs::file_reader_report::{Bar, Judged, Level, Role, Verdict};
+use labs::file_reader_report::{Bar, CheckedHistory, LevelVerdict, Role, Verdict};
 use model::words::join_with_and;
 
 use super::strip::{Interval, build_strip};
@@ -12,41 +12,41 @@ use super::{exercise, pick_context};
 const LISTED_LINES_MAX: usize = 6;
 
 /// `report` must include the verdict on linearizability.
-pub(crate) fn summarize_operations(history: &History, report: &Report, notes: Vec<String>) -> Judged {
+pub(crate) fn summarize_operations(history: &History, report: &Report, notes: Vec<String>) -> CheckedHistory {
     let to_interval = |op: &Op| Interval {
         process: op.process as usize,
-        from: op.invoked.place,
+        from: op.invoked.position,
         to: end_position(op),
         is_write: is_write(op),
     };
     let intervals: Vec<Interval> = history.ops().iter().map(to_interval).collect();
-    let mut summary = Judged {
-        transactions: false,
-        size: report::size(history),
-        model: report.kind.to_string(),
+    let mut summary = CheckedHistory {
+        is_transactional: false,
+        size: report::describe_size(history),
+        model: report.model.to_string(),
         levels: level_verdicts(history, report),
         why: String::new(),
         advice: String::new(),
         notes,
         strip: build_strip(&intervals, history.processes()),
         bars: Vec::new(),
-        core: 0,
+        core_size: 0,
         anomalies: Vec::new(),
-        board: None,
+        exercise: None,
     };
     let mut highlighted = Vec::new();
     let mut failing_key = None;
     if let Some(history::Verdict::Fails(witness)) = report.verdict(history::Level::Linearizable) {
-        let diagnosis = history::diagnose(history, report.kind, witness);
-        for op in report::listing(history, witness, &diagnosis).shown {
-            let role = if witness.core.contains(&op) { Role::Core } else { Role::Cause };
+        let diagnosis = history::diagnose(history, report.model, witness);
+        for op in report::select_listed_ops(history, witness, &diagnosis).shown {
+            let role = if witness.counterexample.contains(&op) { Role::Core } else { Role::Cause };
             summary.bars.push(to_bar(history, op as usize, role));
             highlighted.push(op as usize);
         }
         summary.why = witness.sentence.clone();
-        summary.advice = diagnosis.told;
-        summary.core = witness.core.len();
-        summary.board = exercise::from_witness(history, witness);
+        summary.advice = diagnosis.explanation;
+        summary.core_size = witness.counterexample.len();
+        summary.exercise = exercise::from_witness(history, witness);
         failing_key = witness.key;
     }
     let candidates =
@@ -57,7 +57,7 @@ pub(crate) fn summarize_operations(history: &History, report: &Report, notes: Ve
     summary
 }
 
-pub(crate) fn level_verdicts(history: &History, report: &Report) -> Vec<Level> {
+pub(crate) fn level_verdicts(history: &History, report: &Report) -> Vec<LevelVerdict> {
     let to_level_verdict = |(level, verdict): &(history::Level, history::Verdict)| {
         let (verdict, why) = match verdict {
             history::Verdict::Holds => (Verdict::Holds, String::new()),
@@ -66,11 +66,11 @@ pub(crate) fn level_verdicts(history: &History, report: &Report) -> Vec<Level> {
             }
             history::Verdict::Fails(witness) => (Verdict::Fails, witness.sentence.clone()),
             history::Verdict::Unknown(bound) => (Verdict::Unknown, format!("the search reached {bound}")),
-            history::Verdict::NotJudged { line } => {
-                (Verdict::NotJudged, format!("defined here for reads and writes, and line {line} is neither"))
+            history::Verdict::Unsupported { line } => {
+                (Verdict::NotChecked, format!("defined here for reads and writes, and line {line} is neither"))
             }
         };
-        Level { word: level.word().to_owned(), verdict, why }
+        LevelVerdict { name: level.name().to_owned(), verdict, why }
     };
     report.verdicts.iter().map(to_level_verdict).collect()
 }
@@ -78,10 +78,10 @@ pub(crate) fn level_verdicts(history: &History, report: &Report) -> Vec<Level> {
 /// Names the lines of the file that can't all be true.
 fn describe_contradiction(history: &History, witness: &Witness) -> String {
     let line = |op: u32| history.ops()[op as usize].line;
-    let Some(last) = witness.last.or(witness.core.last().copied()) else {
+    let Some(last) = witness.failing_op.or(witness.counterexample.last().copied()) else {
         return "no order of the operations fits their answers".to_owned();
     };
-    let mut others: Vec<u32> = witness.core.iter().filter(|&&op| op != last).map(|&op| line(op)).collect();
+    let mut others: Vec<u32> = witness.counterexample.iter().filter(|&&op| op != last).map(|&op| line(op)).collect();
     others.dedup();
     let last = line(last);
     let lines: Vec<String> = others.iter().map(u32::to_string).collect();
@@ -96,25 +96,25 @@ fn describe_contradiction(history: &History, witness: &Witness) -> String {
 
 fn to_bar(history: &History, index: usize, role: Role) -> Bar {
     let op = &history.ops()[index];
-    let label = report::asked(history, op);
-    let is_plain = matches!((&op.call, &op.end), (Call::Read, End::Ok(_)) | (Call::Write(_), _));
+    let label = report::describe_op(history, op);
+    let is_plain = matches!((&op.call, &op.completion), (Call::Read, Completion::Ok(_)) | (Call::Write(_), _));
     Bar {
-        who: history.processes()[op.process as usize].clone(),
+        process: history.processes()[op.process as usize].clone(),
         operand: label.split_once(' ').filter(|_| is_plain).map(|(_, operand)| operand.to_owned()),
         // The page's fonts have no arrow.
-        what: if matches!(op.call, Call::Cas { .. }) { label.replacen(" → ", " to ", 1) } else { label },
-        key: (history.keys() > 1).then(|| history.key(op.key).to_string()),
+        label: if matches!(op.call, Call::Cas { .. }) { label.replacen(" → ", " to ", 1) } else { label },
+        key: (history.key_count() > 1).then(|| history.key(op.key).to_string()),
         line: op.line,
-        from: op.invoked.place,
+        from: op.invoked.position,
         to: end_position(op),
-        open: op.end == End::Unknown,
-        writes: is_write(op) && op.end != End::Failed,
+        is_open: op.completion == Completion::Unknown,
+        is_write: is_write(op) && op.completion != Completion::Failed,
         role,
     }
 }
 
 fn end_position(op: &Op) -> u32 {
-    op.ended.unwrap_or(op.invoked).place
+    op.ended.unwrap_or(op.invoked).position
 }
 
 fn is_write(op: &Op) -> bool {

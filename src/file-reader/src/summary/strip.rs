@@ -39,5 +39,5 @@ pub(super) fn build_strip(intervals: &[Interval], processes: &[String]) -> Strip
             _ => marks.push((from, to)),
         }
     }
-    Strip { places: last_position, lanes }
+    Strip { last_position, lanes }
 }

@@ -1,6 +1,6 @@
 //! Interprets raw fields as the event of a transaction, whichever format they came from.
 
-use check::history::{Datum, Kind};
+use check::history::{Datum, EventType};
 use check::transactions::{Event, MicroOp};
 
 use crate::event::{
@@ -33,10 +33,10 @@ pub(crate) fn parse_transaction_event(
         }
     };
     let kind = kind.ok_or_else(|| format!("has no `type`: {EXAMPLE_HINT}"))??;
-    let is_completion = kind != Kind::Invoke && may_be_completion && process.as_deref().is_some_and(is_open);
+    let is_completion = kind != EventType::Invoke && may_be_completion && process.as_deref().is_some_and(is_open);
     if !is_explicit_transaction && !is_completion && function.is_some() {
         // An `info` that completes nothing is a log message.
-        if kind == Kind::Info {
+        if kind == EventType::Info {
             return Ok(None);
         }
         return Err(format!("is not a transaction, unlike those before it; {MIXED_HISTORY_HINT}"));
@@ -44,7 +44,7 @@ pub(crate) fn parse_transaction_event(
     fields.check_spelling()?;
     // When `fail` or `info` completes an open transaction, its value can be anything.
     let micro_ops = match fields.value {
-        Some(form) if kind == Kind::Ok || !is_completion => parse_micro_ops(parse_datum(form)?)?,
+        Some(form) if kind == EventType::Ok || !is_completion => parse_micro_ops(parse_datum(form)?)?,
         _ => None,
     };
     Ok(Some(Event { process, kind, micro_ops }))

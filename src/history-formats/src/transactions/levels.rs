@@ -11,15 +11,15 @@ use crate::words::capitalize;
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct NamedLevel {
     /// The name on the command line and in JSON.
-    pub word: &'static str,
+    pub name: &'static str,
     /// The strongest checked level that it implies, if there is one.
     implies: Option<Level>,
     /// The weakest checked level that implies it.
     pub implied_by: Level,
 }
 
-const fn between(level_name: &'static str, implies: Option<Level>, implied_by: Level) -> NamedLevel {
-    NamedLevel { word: level_name, implies, implied_by }
+const fn between(name: &'static str, implies: Option<Level>, implied_by: Level) -> NamedLevel {
+    NamedLevel { name, implies, implied_by }
 }
 
 const DERIVED_LEVELS: [NamedLevel; 20] = [
@@ -62,7 +62,7 @@ const SYNONYMS: [(&str, &str); 11] = [
 
 impl From<Level> for NamedLevel {
     fn from(level: Level) -> Self {
-        between(level.word(), Some(level), level)
+        between(level.name(), Some(level), level)
     }
 }
 
@@ -75,11 +75,11 @@ impl NamedLevel {
     /// Looks up a kebab-case name or synonym.
     pub fn find(name: &str) -> Option<Self> {
         let name = SYNONYMS.iter().find(|(synonym, _)| *synonym == name).map_or(name, |(_, canonical)| canonical);
-        Self::all().find(|level| level.word == name)
+        Self::all().find(|level| level.name == name)
     }
 
-    pub fn is_judged(self) -> bool {
-        self.word == self.implied_by.word()
+    pub fn is_checked_directly(self) -> bool {
+        self.name == self.implied_by.name()
     }
 
     /// Derives the verdict from a report that covers `implied_by`. Returns `None` if the report implies neither result.
@@ -98,7 +98,7 @@ impl NamedLevel {
 
     /// Explains how the verdict was derived.
     pub fn explain_verdict(self, report: &Report) -> String {
-        let name = capitalize(&self.word.replace('-', " "));
+        let name = capitalize(&self.name.replace('-', " "));
         let stronger = self.implied_by.noun();
         let reason = match self.verdict(report) {
             _ if self.implies == Some(self.implied_by) => {

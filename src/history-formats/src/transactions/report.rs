@@ -2,8 +2,8 @@
 
 use check::history::ExceededLimit;
 use check::transactions::{
-    Anomaly, AnomalyKind, Conflict, Dependency, Evidence, History, KeyKind, Level, Outcome, Report, Verdict, Words,
-    name,
+    Anomaly, AnomalyKind, Conflict, Dependency, Describer, Evidence, History, KeyKind, Level, Outcome, Report, Verdict,
+    transaction_name,
 };
 use serde::Serialize;
 
@@ -14,19 +14,19 @@ use crate::words::{NO_READ_NOTE, capitalize, count_with_noun, merged_number_note
 const LISTED_MAX: usize = 12;
 
 /// `derived` is the requested level, if it is not one of those checked directly.
-pub fn words(
+pub fn render_text(
     file_name: &str,
     history: &History,
     report: &Report,
     derived: Option<NamedLevel>,
     notes: &[String],
 ) -> String {
-    let mut lines = vec![format!("{file_name}: {}, checked as {}.", size(history), model(history))];
+    let mut lines = vec![format!("{file_name}: {}, checked as {}.", describe_size(history), workload_name(history))];
     lines.extend(report.levels().map(|level| describe_verdict(report, level)));
     lines.extend(derived.map(|level| level.explain_verdict(report)));
     for anomaly in &report.anomalies {
-        lines.extend([String::new(), heading(anomaly) + ":"]);
-        lines.extend(evidence(history, anomaly).into_iter().flatten().map(|line| format!("  {line}")));
+        lines.extend([String::new(), anomaly_heading(anomaly) + ":"]);
+        lines.extend(describe_evidence(history, anomaly).into_iter().flatten().map(|line| format!("  {line}")));
     }
     if !report.anomalies.is_empty() && !notes.is_empty() {
         lines.push(String::new());
@@ -35,13 +35,13 @@ pub fn words(
 }
 
 /// Returns two groups of lines: the anomaly's transactions, and the reasons that they can't be ordered.
-pub fn evidence(history: &History, anomaly: &Anomaly) -> [Vec<String>; 2] {
+pub fn describe_evidence(history: &History, anomaly: &Anomaly) -> [Vec<String>; 2] {
     let transactions = anomaly.evidence.transactions().into_iter().map(|index| summarize(history, index).to_line());
     [truncate_lines(transactions, LISTED_MAX), explain(history, anomaly, LISTED_MAX)]
 }
 
 /// Returns caveats and suggestions. `has_initial` is whether the user passed `--initial`.
-pub fn notes(history: &History, report: &Report, has_initial: bool) -> Vec<String> {
+pub fn collect_notes(history: &History, report: &Report, has_initial: bool) -> Vec<String> {
     let has_anomaly = |kind| report.anomalies.iter().any(|anomaly| anomaly.kind == kind);
     let is_serializable = report.verdict(Level::Serializable) == Verdict::Holds;
     let has_real_time = report.levels().any(|level| level == Level::StrictSerializable);
@@ -74,7 +74,7 @@ pub fn notes(history: &History, report: &Report, has_initial: bool) -> Vec<Strin
 }
 
 /// For example, `3 transactions by 2 processes on 1 key`.
-pub fn size(history: &History) -> String {
+pub fn describe_size(history: &History) -> String {
     let outcomes = match (count_outcome(history, Outcome::Failed), count_outcome(history, Outcome::Unknown)) {
         (0, 0) => String::new(),
         (failed, unknown) => format!(" ({failed} failed, {unknown} of unknown outcome)"),
@@ -96,7 +96,7 @@ fn count_outcome(history: &History, outcome: Outcome) -> usize {
 }
 
 /// Returns the name of the matching Jepsen workload.
-pub fn model(history: &History) -> &'static str {
+pub fn workload_name(history: &History) -> &'static str {
     match (history.has_key_of_kind(KeyKind::List), history.has_key_of_kind(KeyKind::Register)) {
         (true, true) => "list-append and rw-register",
         (true, false) => "list-append",
@@ -108,7 +108,8 @@ fn describe_verdict(report: &Report, level: Level) -> String {
     let verdict = match report.verdict(level) {
         Verdict::Holds => "holds".to_owned(),
         Verdict::Fails => {
-            let names: Vec<String> = report.against(level).map(|anomaly| anomaly.kind.to_string()).collect();
+            let names: Vec<String> =
+                report.anomalies_ruling_out(level).map(|anomaly| anomaly.kind.to_string()).collect();
             format!("fails: {}", names.join(", "))
         }
         Verdict::Unknown(limit) => format!(
@@ -121,13 +122,13 @@ fn describe_verdict(report: &Report, level: Level) -> String {
 }
 
 /// For example, `Write skew (G2-item), one of 3 found`.
-pub fn heading(anomaly: &Anomaly) -> String {
+pub fn anomaly_heading(anomaly: &Anomaly) -> String {
     let example = if anomaly.count > 1 { format!(", one of {} found", anomaly.count) } else { String::new() };
     format!("{}{example}", capitalize(&anomaly.kind.to_string()))
 }
 
 fn explain(history: &History, anomaly: &Anomaly, steps_max: usize) -> Vec<String> {
-    let describer = Words(history);
+    let describer = Describer(history);
     let steps = |cycle: &[Dependency]| truncate_lines(cycle.iter().map(|step| describer.dependency(step)), steps_max);
     match &anomaly.evidence {
         Evidence::Read(read, read_anomaly) => vec![describer.read_anomaly(*read, *read_anomaly)],
@@ -212,7 +213,7 @@ struct JsonDependency {
 ///
 /// # Errors
 /// Fails if serialization does.
-pub fn json(
+pub fn render_json(
     history: &History,
     report: &Report,
     derived: Option<NamedLevel>,
@@ -220,27 +221,27 @@ pub fn json(
 ) -> Result<String, serde_json::Error> {
     let levels = || report.levels().rev();
     let to_json_verdict = |level: NamedLevel| JsonVerdict {
-        consistency: level.word,
+        consistency: level.name,
         verdict: match level.verdict(report) {
             Some(Verdict::Holds) => "holds",
             Some(Verdict::Fails) => "fails",
             Some(Verdict::Unknown(_)) => "unknown",
             None => "not judged",
         },
-        sentence: if level.is_judged() {
+        sentence: if level.is_checked_directly() {
             describe_verdict(report, level.implied_by)
         } else {
             level.explain_verdict(report)
         },
     };
     serde_json::to_string_pretty(&JsonReport {
-        model: model(history),
+        model: workload_name(history),
         transactions: history.transactions().len(),
         failed: count_outcome(history, Outcome::Failed),
         unknown: count_outcome(history, Outcome::Unknown),
         processes: history.processes().len(),
         keys: history.key_count(),
-        strongest: levels().filter(|&level| report.verdict(level) == Verdict::Holds).take(1).map(Level::word).collect(),
+        strongest: levels().filter(|&level| report.verdict(level) == Verdict::Holds).take(1).map(Level::name).collect(),
         verdicts: levels().map(NamedLevel::from).chain(derived).map(to_json_verdict).collect(),
         anomalies: report.anomalies.iter().map(|anomaly| to_json_anomaly(history, report, anomaly)).collect(),
         notes,
@@ -249,8 +250,8 @@ pub fn json(
 
 fn to_json_anomaly(history: &History, report: &Report, anomaly: &Anomaly) -> JsonAnomaly {
     let step = |step: &Dependency| JsonDependency {
-        from: name(step.from.transaction),
-        to: name(step.to.transaction),
+        from: transaction_name(step.from.transaction),
+        to: transaction_name(step.to.transaction),
         dependency: step.conflict.abbreviation(),
         key: (step.conflict != Conflict::RealTime).then(|| history.key_of(step.from).to_string()),
     };
@@ -264,7 +265,7 @@ fn to_json_anomaly(history: &History, report: &Report, anomaly: &Anomaly) -> Jso
     JsonAnomaly {
         name,
         code,
-        rules_out: ruled_out.map(Level::word).collect(),
+        rules_out: ruled_out.map(Level::name).collect(),
         count: anomaly.count,
         transactions: anomaly.evidence.transactions().into_iter().map(|index| summarize(history, index)).collect(),
         cycles: cycles.into_iter().map(|cycle| cycle.iter().map(step).collect()).collect(),
@@ -275,7 +276,7 @@ fn to_json_anomaly(history: &History, report: &Report, anomaly: &Anomaly) -> Jso
 fn summarize(history: &History, index: usize) -> TransactionSummary {
     let transaction = &history.transactions()[index];
     TransactionSummary {
-        name: name(index),
+        name: transaction_name(index),
         line: transaction.line,
         end_line: transaction.end_line,
         process: history.processes()[transaction.process].clone(),
@@ -284,6 +285,6 @@ fn summarize(history: &History, index: usize) -> TransactionSummary {
             Outcome::Failed => "failed",
             Outcome::Unknown => "unknown",
         },
-        operations: Words(history).operations(index),
+        operations: Describer(history).operations(index),
     }
 }

@@ -10,12 +10,12 @@ use serde::de::DeserializeOwned;
 /// The error for a job that doesn't decode.
 pub(super) const VERSION_MISMATCH: &str = "the page and its worker have different versions. Reload the page";
 
-pub fn to_text(message: &impl Serialize) -> String {
+pub fn encode_message(message: &impl Serialize) -> String {
     let bytes = postcard::to_allocvec(message).expect("plain data always serializes");
     URL_SAFE_NO_PAD.encode(bytes)
 }
 
-pub fn from_text<T: DeserializeOwned>(text: &str) -> Option<T> {
+pub fn decode_message<T: DeserializeOwned>(text: &str) -> Option<T> {
     let bytes = URL_SAFE_NO_PAD.decode(text).ok()?;
     postcard::from_bytes(&bytes).ok()
 }

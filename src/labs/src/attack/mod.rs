@@ -10,23 +10,23 @@ mod report;
 mod shrink;
 mod target;
 
-use check::hunt::stage;
+use check::hunt::with_random_faults;
 use model::scenario::ValidationError;
 
 use crate::encoding::decode_run;
 use message::VERSION_MISMATCH;
 use shrink::{describe_counterexample, shrink_lab_run};
 
-pub use message::{from_text, to_text};
+pub use message::{decode_message, encode_message};
 pub use plan::{FaultGroup, Plan, Preset, RUN_COUNTS};
 pub use report::{Counterexample, Mark, Outcome, Report, RunReport};
 pub use target::{DeclaredPromise, Target};
 
 /// The worker's entry point. `job` holds a run code, an optional promise and a [`Plan`]; see [`encode_message`].
 pub fn run_job(job: &str, report: &mut dyn FnMut(Report)) -> Result<(), String> {
-    let (code, declared_promise, plan): (String, _, Plan) = from_text(job).ok_or(VERSION_MISMATCH)?;
+    let (code, declared_promise, plan): (String, _, Plan) = decode_message(job).ok_or(VERSION_MISMATCH)?;
     let (scenario, _) = decode_run(&code).map_err(|error| error.to_string())?;
-    run(&Target { run: scenario, declared: declared_promise }, &plan, report)
+    run(&Target { scenario, declared_promise }, &plan, report)
 }
 
 /// Tries the plan's seeds in order, and shrinks the first run that breaks the promise.
@@ -34,34 +34,34 @@ pub fn run_job(job: &str, report: &mut dyn FnMut(Report)) -> Result<(), String> 
 /// If the target already breaks it without random faults, that counts as run 1, because other seeds and faults could
 /// hide the failure that the reader is looking at.
 pub fn run(target: &Target, plan: &Plan, report: &mut dyn FnMut(Report)) -> Result<(), String> {
-    target.check()?;
+    target.validate()?;
     try_seeds(target, plan, report).map_err(|error| error.to_string())
 }
 
 fn try_seeds(target: &Target, plan: &Plan, report: &mut dyn FnMut(Report)) -> Result<(), ValidationError> {
-    let options = target.options(plan);
-    let checker = &options.judge;
-    let original = target.own_run();
+    let options = target.hunt_options(plan);
+    let checker = &options.checker;
+    let original = target.original_run();
     for seed in plan.seeds() {
         let (scenario, verdict) = if seed == 1
-            && let verdict = checker.judge(&original)?
+            && let verdict = checker.check(&original)?
             && verdict.broken.is_some()
         {
             (original.clone(), verdict)
         } else {
-            let scenario = stage(&target.run, seed.into(), &options);
-            let verdict = checker.judge(&scenario)?;
+            let scenario = with_random_faults(&target.scenario, seed.into(), &options);
+            let verdict = checker.check(&scenario)?;
             (scenario, verdict)
         };
         let outcome = match (&verdict.broken, verdict.stopped) {
             (Some(_), _) => Outcome::Broken,
-            (None, Some(stop)) => Outcome::Undecided(stop.why),
+            (None, Some(stop)) => Outcome::Undecided(stop.reason),
             (None, None) => Outcome::Survived,
         };
         report(Report::Run(RunReport { number: seed, outcome, marks: Mark::from_script(&scenario) }));
 
         if let Some(violation) = verdict.broken {
-            let find_violation = |candidate: &_| checker.judge(candidate).ok()?.broken;
+            let find_violation = |candidate: &_| checker.check(candidate).ok()?.broken;
             let (shrunk, violation) = shrink_lab_run(&find_violation, &original, &scenario, violation, report);
             let mut replay = shrunk.start()?;
             replay.seek(shrunk.script.last().map_or(violation.at, |last| last.at.max(violation.at)));

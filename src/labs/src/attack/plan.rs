@@ -3,7 +3,7 @@
 use core::ops::Range;
 
 use check::history::Level;
-use check::hunt::{Judge, Kind, Mix, Options};
+use check::hunt::{FaultKind, FaultMix, HuntOptions, RunChecker};
 use model::Op;
 use registry::Scenario;
 use serde::{Deserialize, Serialize};
@@ -29,7 +29,7 @@ impl FaultGroup {
         [Self::Crashes, Self::Cuts, Self::Pauses, Self::Messages, Self::Clocks, Self::Commands, Self::Disks];
 
     /// Returns the group's name in lesson and lab files.
-    pub const fn word(self) -> &'static str {
+    pub const fn keyword(self) -> &'static str {
         match self {
             Self::Crashes => "crashes",
             Self::Cuts => "cuts",
@@ -54,15 +54,15 @@ impl FaultGroup {
         }
     }
 
-    const fn kinds(self) -> &'static [Kind] {
+    const fn kinds(self) -> &'static [FaultKind] {
         match self {
-            Self::Crashes => &[Kind::Crash, Kind::Torn],
-            Self::Cuts => &[Kind::Cut, Kind::Partition, Kind::PartitionOneWay, Kind::Isolate],
-            Self::Pauses => &[Kind::Pause, Kind::Slow],
-            Self::Messages => &[Kind::Shape, Kind::Drop, Kind::Delay, Kind::Duplicate],
-            Self::Clocks => &[Kind::Drift, Kind::Step, Kind::Expire],
-            Self::Commands => &[Kind::Transfer, Kind::Members, Kind::Compact],
-            Self::Disks => &[Kind::Wipe, Kind::Lie],
+            Self::Crashes => &[FaultKind::Crash, FaultKind::Torn],
+            Self::Cuts => &[FaultKind::Cut, FaultKind::Partition, FaultKind::PartitionOneWay, FaultKind::Isolate],
+            Self::Pauses => &[FaultKind::Pause, FaultKind::Slow],
+            Self::Messages => &[FaultKind::Shape, FaultKind::Drop, FaultKind::Delay, FaultKind::Duplicate],
+            Self::Clocks => &[FaultKind::Drift, FaultKind::Step, FaultKind::Expire],
+            Self::Commands => &[FaultKind::Transfer, FaultKind::Members, FaultKind::Compact],
+            Self::Disks => &[FaultKind::Wipe, FaultKind::Lie],
         }
     }
 
@@ -87,41 +87,49 @@ impl FaultGroup {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Plan {
     pub first_seed: u32,
-    pub runs: u32,
+    pub run_count: u32,
     /// The faults to inject. Random client requests are always added.
     pub faults: Vec<FaultGroup>,
     /// Whether the clients' history is checked too, in addition to the lab's promises.
-    pub judges_clients: bool,
+    pub checks_linearizability: bool,
 }
 
 /// Injects every fault except lost disks, which few protocols claim to survive.
 impl Default for Plan {
     fn default() -> Self {
         let faults = FaultGroup::ALL.into_iter().filter(|group| *group != FaultGroup::Disks).collect();
-        Self { first_seed: 1, runs: RUN_COUNTS[0], faults, judges_clients: false }
+        Self { first_seed: 1, run_count: RUN_COUNTS[0], faults, checks_linearizability: false }
     }
 }
 
 impl Plan {
     pub const fn seeds(&self) -> Range<u32> {
-        self.first_seed..self.first_seed.saturating_add(self.runs)
+        self.first_seed..self.first_seed.saturating_add(self.run_count)
     }
 
-    fn kinds(&self) -> impl Iterator<Item = Kind> {
-        Kind::all()
-            .filter(|kind| *kind == Kind::Request || self.faults.iter().any(|group| group.kinds().contains(kind)))
+    fn kinds(&self) -> impl Iterator<Item = FaultKind> {
+        FaultKind::all()
+            .filter(|kind| *kind == FaultKind::Request || self.faults.iter().any(|group| group.kinds().contains(kind)))
     }
 
-    pub(super) fn hunt_options(&self, scenario: &Scenario) -> Options {
-        let checker = Judge { consistency: self.judges_clients.then_some(Level::Linearizable), ..Judge::default() };
-        Options { mix: Mix::of(self.kinds()), until: scenario.until, judge: checker, ..Options::default() }
+    pub(super) fn hunt_options(&self, scenario: &Scenario) -> HuntOptions {
+        let checker = RunChecker {
+            consistency: self.checks_linearizability.then_some(Level::Linearizable),
+            ..RunChecker::default()
+        };
+        HuntOptions {
+            mix: FaultMix::from_kinds(self.kinds()),
+            until: scenario.until,
+            checker,
+            ..HuntOptions::default()
+        }
     }
 
     /// Returns the flags that make `cutset hunt` try the same runs.
     pub fn hunt_flags(&self) -> String {
         let Range { start, end } = self.seeds();
-        let kinds = self.kinds().map(Kind::word).collect::<Vec<_>>().join(",");
-        let consistency_flag = if self.judges_clients { " --consistency linearizable" } else { "" };
+        let kinds = self.kinds().map(FaultKind::name).collect::<Vec<_>>().join(",");
+        let consistency_flag = if self.checks_linearizability { " --consistency linearizable" } else { "" };
         format!("--attack --seeds {start}..{end} --kinds {kinds}{consistency_flag}")
     }
 }

@@ -4,7 +4,7 @@ use model::scenario::Scheduled;
 use model::view::sequence::{Sequence, Warning};
 use registry::Scenario;
 use serde::{Deserialize, Serialize};
-use sim::{Action, Pick, ProcessId, Span, Target, Targets, Time};
+use sim::{Action, MessageSelector, ProcessId, Span, Target, Targets, Time};
 
 use super::plan::FaultGroup;
 
@@ -25,14 +25,14 @@ pub enum Report {
         code: String,
         sequence: Sequence,
         /// A description of the broken promise, if there is one.
-        facts: Option<String>,
+        violation: Option<String>,
     },
     /// The code of the repair run that was just checked, without the script's source.
     Schedule(String),
     /// Likely mistakes in a repair's script, in addition to those already reported.
     Warnings(Vec<Warning>),
     /// The longest outage and the highest request count among the runs that a script survived.
-    Extent(Span, u32),
+    Coverage(Span, u32),
     /// The name and final size of an on-disk collection that only ever grew in a surviving script's last run.
     Growth(String, u32),
     /// A repair's script doesn't compile.
@@ -85,7 +85,7 @@ impl Mark {
         scenario
             .script
             .iter()
-            .filter(|scheduled| scheduled.action.does_harm() || matches!(scheduled.action, Action::Request { .. }))
+            .filter(|scheduled| scheduled.action.is_fault() || matches!(scheduled.action, Action::Request { .. }))
             .map(Self::new)
             .collect()
     }
@@ -95,8 +95,8 @@ impl Mark {
             Targets::Process(target) => Some(target),
             Targets::Links(from, to) => from.or(to),
             Targets::Sides(sides) => sides.iter().min_by_key(|side| side.len()).and_then(|side| side.first()),
-            Targets::Message(Pick::Fitting { from, to, .. }) => from.as_ref().or(to.as_ref()),
-            Targets::Message(Pick::Id(_)) => None,
+            Targets::Message(MessageSelector::Matching { from, to, .. }) => from.as_ref().or(to.as_ref()),
+            Targets::Message(MessageSelector::Id(_)) => None,
         };
         let process = if let Some(Target::Process(id)) = target { Some(*id) } else { None };
         Self { at: scheduled.at, group: FaultGroup::from_action(&scheduled.action), process }
@@ -107,7 +107,7 @@ impl Mark {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Counterexample {
     /// The run that this one was shrunk from.
-    pub number: u32,
+    pub run_number: u32,
     /// The run code, which opens at the violation.
     pub code: String,
     /// The broken promise's name.
@@ -115,7 +115,7 @@ pub struct Counterexample {
     /// The violated invariant that the lab's headline names at that time, if any.
     pub invariant: Option<String>,
     /// A clause that describes the violation.
-    pub facts: String,
+    pub description: String,
     pub marks: Vec<Mark>,
     /// A description of each action, including those that undo faults.
     pub actions: Vec<String>,

@@ -1,6 +1,6 @@
 //! Shrinks a failing run to a small counterexample, and reports each improvement.
 
-use check::hunt::{Broken, round_amounts, shrink_actions, without_readers_faults};
+use check::hunt::{BrokenPromise, round_amounts, shrink_actions, without_readers_faults};
 use model::headline::format_span;
 use model::scenario::Scheduled;
 use model::words::{Names, describe_action};
@@ -16,12 +16,12 @@ const SHRINK_RUNS_MAX: u32 = 1_500;
 
 /// Shrinks `failing`, which an attack derived from `original`, and rounds the amounts in its faults.
 pub(super) fn shrink_lab_run(
-    find_violation: &dyn Fn(&Scenario) -> Option<Broken>,
+    find_violation: &dyn Fn(&Scenario) -> Option<BrokenPromise>,
     original: &Scenario,
     failing: &Scenario,
-    violation: Broken,
+    violation: BrokenPromise,
     report: &mut dyn FnMut(Report),
-) -> (Scenario, Broken) {
+) -> (Scenario, BrokenPromise) {
     let promise = violation.promise.clone();
     let reproduce = |scenario: &Scenario| find_violation(scenario).filter(|found| found.promise == promise);
 
@@ -48,11 +48,11 @@ pub(super) fn shrink_lab_run(
 
 /// Removes actions as long as the same promise breaks. Reports the initial run, and then each smaller one.
 pub(super) fn shrink_and_report(
-    find_violation: &dyn Fn(&Scenario) -> Option<Broken>,
+    find_violation: &dyn Fn(&Scenario) -> Option<BrokenPromise>,
     failing: &Scenario,
-    mut violation: Broken,
+    mut violation: BrokenPromise,
     report: &mut dyn FnMut(Report),
-) -> (Scenario, Broken) {
+) -> (Scenario, BrokenPromise) {
     let mut fewest_marks = usize::MAX;
     let shrunk = shrink_actions(failing, SHRINK_RUNS_MAX, &mut |candidate| {
         violation = find_violation(candidate).filter(|found| found.promise == violation.promise)?;
@@ -70,7 +70,7 @@ pub(super) fn shrink_and_report(
 pub(super) fn describe_counterexample(
     run_number: u32,
     shrunk: &Scenario,
-    violation: Broken,
+    violation: BrokenPromise,
     replay: Option<&Run>,
 ) -> Counterexample {
     let names = Names::of_scenario(shrunk);
@@ -82,16 +82,16 @@ pub(super) fn describe_counterexample(
         format!("At {}, {action}", format_span(Span(scheduled.at.0)))
     };
     Counterexample {
-        number: run_number,
+        run_number,
         code: encode_at_violation(shrunk, &violation),
         promise: violation.promise,
         invariant: replay.and_then(|run| run.headline_at(violation.at)?.violated_invariant).map(str::to_owned),
-        facts: violation.facts,
+        description: violation.description,
         marks: Mark::from_script(shrunk),
         actions: shrunk.script.iter().map(describe).collect(),
     }
 }
 
-fn encode_at_violation(scenario: &Scenario, violation: &Broken) -> String {
+fn encode_at_violation(scenario: &Scenario, violation: &BrokenPromise) -> String {
     encode_run(scenario, violation.at.min(scenario.until))
 }

@@ -10,7 +10,7 @@ use base64::Engine as _;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 use serde::Serialize;
 
-use super::error::BadCode;
+use super::error::DecodeError;
 use super::{CODE_CHARS_MAX, VERSION};
 
 pub(super) const CHECKSUM_BYTES: usize = 4;
@@ -32,32 +32,32 @@ pub(super) fn encode<T: Serialize>(kind: Kind, payload: &T) -> String {
     URL_SAFE_NO_PAD.encode(&bytes)
 }
 
-pub(super) fn decode_base64(code: &str) -> Result<Vec<u8>, BadCode> {
+pub(super) fn decode_base64(code: &str) -> Result<Vec<u8>, DecodeError> {
     if code.len() > CODE_CHARS_MAX {
-        return Err(BadCode::TooLong);
+        return Err(DecodeError::TooLong);
     }
-    URL_SAFE_NO_PAD.decode(code.as_bytes()).map_err(|_| BadCode::Malformed)
+    URL_SAFE_NO_PAD.decode(code.as_bytes()).map_err(|_| DecodeError::Malformed)
 }
 
 /// Checks the version and the checksum, and returns the version and the body.
-pub(super) fn verify(bytes: &[u8]) -> Result<(u8, &[u8]), BadCode> {
-    let (content, trailer) = bytes.split_last_chunk::<CHECKSUM_BYTES>().ok_or(BadCode::Malformed)?;
-    let (&version, body) = content.split_first().ok_or(BadCode::Malformed)?;
+pub(super) fn verify(bytes: &[u8]) -> Result<(u8, &[u8]), DecodeError> {
+    let (content, trailer) = bytes.split_last_chunk::<CHECKSUM_BYTES>().ok_or(DecodeError::Malformed)?;
+    let (&version, body) = content.split_first().ok_or(DecodeError::Malformed)?;
     if !(1..=VERSION).contains(&version) {
-        return Err(BadCode::UnsupportedVersion(version));
+        return Err(DecodeError::UnsupportedVersion(version));
     }
     if checksum(content) != u32::from_le_bytes(*trailer) {
-        return Err(BadCode::ChecksumMismatch);
+        return Err(DecodeError::ChecksumMismatch);
     }
     Ok((version, body))
 }
 
 /// Checks the body's kind byte, and returns the payload after it.
-pub(super) fn strip_kind(expected: Kind, body: &[u8]) -> Result<&[u8], BadCode> {
+pub(super) fn strip_kind(expected: Kind, body: &[u8]) -> Result<&[u8], DecodeError> {
     match body.split_first() {
         Some((&kind, payload)) if kind == expected as u8 => Ok(payload),
-        Some((&kind, _)) if kind <= Kind::LessonText as u8 => Err(BadCode::WrongKind),
-        _ => Err(BadCode::InvalidContent),
+        Some((&kind, _)) if kind <= Kind::LessonText as u8 => Err(DecodeError::WrongKind),
+        _ => Err(DecodeError::InvalidContent),
     }
 }
 

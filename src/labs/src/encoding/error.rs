@@ -7,7 +7,7 @@ use model::scenario::ValidationError;
 use super::{CODE_CHARS_MAX, VERSION};
 
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum BadCode {
+pub enum DecodeError {
     TooLong,
     /// Not base64url, or too short to hold a version and a checksum.
     Malformed,
@@ -20,7 +20,7 @@ pub enum BadCode {
     InvalidScenario(ValidationError),
 }
 
-impl fmt::Display for BadCode {
+impl fmt::Display for DecodeError {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             Self::TooLong => write!(f, "the code is longer than {CODE_CHARS_MAX} characters"),
@@ -39,4 +39,4 @@ impl fmt::Display for BadCode {
     }
 }
 
-impl std::error::Error for BadCode {}
+impl std::error::Error for DecodeError {}

@@ -19,7 +19,7 @@ use crate::lab::{Challenge, Lab};
 use crate::lesson_text::LessonText;
 use envelope::Kind;
 
-pub use error::BadCode;
+pub use error::DecodeError;
 
 /// The format's version. Increment it whenever the meaning of the bytes changes, and keep a decoder for the old one,
 /// as [`v1`] does. Versions 2 to 4 differ only in some protocols' settings, which those protocols decode themselves.
@@ -30,7 +30,7 @@ const CODE_CHARS_MAX: usize = 1024 * 1024;
 const LIST_ITEMS_MAX: usize = 16;
 const SLOWDOWN_MAX: u32 = 100;
 
-pub fn encode(lab: &Lab) -> String {
+pub fn encode_lab(lab: &Lab) -> String {
     match &lab.challenge {
         Some(Challenge { settings, .. }) if !settings.is_empty() => envelope::encode(Kind::Lab, &(lab, settings)),
         _ => envelope::encode(Kind::Lab, lab),
@@ -38,7 +38,7 @@ pub fn encode(lab: &Lab) -> String {
 }
 
 /// Decodes a lab of any version, and validates its scenario and its solution.
-pub fn decode(code: &str) -> Result<Lab, BadCode> {
+pub fn decode_lab(code: &str) -> Result<Lab, DecodeError> {
     let bytes = envelope::decode_base64(code)?;
     let (version, body) = envelope::verify(&bytes)?;
     let lab = if version == 1 {
@@ -47,11 +47,11 @@ pub fn decode(code: &str) -> Result<Lab, BadCode> {
         payload::read_lab(envelope::strip_kind(Kind::Lab, body)?, payload::scenario_parser(version))?
     };
     if !is_within_limits(&lab) {
-        return Err(BadCode::InvalidContent);
+        return Err(DecodeError::InvalidContent);
     }
-    lab.scenario.validate().map_err(BadCode::InvalidScenario)?;
-    if let Some(solved) = lab.solved() {
-        solved.validate().map_err(BadCode::InvalidScenario)?;
+    lab.scenario.validate().map_err(DecodeError::InvalidScenario)?;
+    if let Some(solved) = lab.solved_scenario() {
+        solved.validate().map_err(DecodeError::InvalidScenario)?;
     }
     Ok(lab)
 }
@@ -68,34 +68,34 @@ fn is_within_limits(lab: &Lab) -> bool {
         && lab.poster <= lab.scenario.until
         && lab.panels.len() <= LIST_ITEMS_MAX
         && lab.controls.len() <= LIST_ITEMS_MAX
-        && lab.slowed <= SLOWDOWN_MAX
+        && lab.slowdown <= SLOWDOWN_MAX
 }
 
 /// Decodes a lab that the same build validated and embedded in a page.
 ///
 /// To keep the first WASM chunk small, this skips validation, accepts only the current version, and leaves the
 /// challenge encoded. The caller must already have decoded the base64 and loaded the protocol's chunk.
-pub fn decode_own(bytes: &[u8]) -> Result<(Lab, Sealed), BadCode> {
+pub fn decode_trusted_lab(bytes: &[u8]) -> Result<(Lab, EncodedChallenge), DecodeError> {
     let (version, body) = envelope::verify(bytes)?;
     if version != VERSION {
-        return Err(BadCode::UnsupportedVersion(version));
+        return Err(DecodeError::UnsupportedVersion(version));
     }
     let payload = envelope::strip_kind(Kind::Lab, body)?;
     let (lab, challenge_bytes) = payload::take_lab_without_challenge(payload, payload::take_scenario)?;
-    Ok((lab, Sealed(challenge_bytes.to_vec())))
+    Ok((lab, EncodedChallenge(challenge_bytes.to_vec())))
 }
 
 /// The bytes of a lab's `Option<Challenge>`, kept until the WASM chunk that decodes them has loaded.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Sealed(Vec<u8>);
+pub struct EncodedChallenge(Vec<u8>);
 
-impl Sealed {
+impl EncodedChallenge {
     pub fn has_challenge(&self) -> bool {
         // Postcard encodes `Some` as a leading 1.
         self.0.first() == Some(&1)
     }
 
-    pub fn open(&self) -> Result<Option<Challenge>, BadCode> {
+    pub fn decode(&self) -> Result<Option<Challenge>, DecodeError> {
         payload::read_challenge(&self.0)
     }
 }
@@ -106,29 +106,29 @@ pub fn encode_run(scenario: &Scenario, time: Time) -> String {
 }
 
 /// Reverses [`encode_run`]. On success, the scenario is valid and the time is within it.
-pub fn decode_run(code: &str) -> Result<(Scenario, Time), BadCode> {
+pub fn decode_run(code: &str) -> Result<(Scenario, Time), DecodeError> {
     let bytes = envelope::decode_base64(code)?;
     let (version, body) = envelope::verify(&bytes)?;
     if version == 1 {
         // That version could only encode labs.
-        return Err(BadCode::WrongKind);
+        return Err(DecodeError::WrongKind);
     }
     let take_scenario = payload::scenario_parser(version);
     let (scenario, rest) = take_scenario(envelope::strip_kind(Kind::Run, body)?)?;
     let time: Time = payload::read_exactly(rest)?;
     if time > scenario.until {
-        return Err(BadCode::InvalidContent);
+        return Err(DecodeError::InvalidContent);
     }
-    scenario.validate().map_err(BadCode::InvalidScenario)?;
+    scenario.validate().map_err(DecodeError::InvalidScenario)?;
     Ok((scenario, time))
 }
 
 /// Encodes an action for a button that applies it.
-pub fn encode_act(action: &Action<Op>) -> String {
+pub fn encode_action(action: &Action<Op>) -> String {
     envelope::encode(Kind::Action, action)
 }
 
-pub fn decode_act(code: &str) -> Result<Action<Op>, BadCode> {
+pub fn decode_action(code: &str) -> Result<Action<Op>, DecodeError> {
     let bytes = envelope::decode_base64(code)?;
     let (_version, body) = envelope::verify(&bytes)?;
     payload::read_exactly(envelope::strip_kind(Kind::Action, body)?)
@@ -144,7 +144,7 @@ pub fn encode_lesson_text(lesson_text: &LessonText) -> String {
 }
 
 /// Like [`decode_trusted_lab`], this expects the caller to have decoded the base64.
-pub fn decode_lesson_text(bytes: &[u8]) -> Result<LessonText, BadCode> {
+pub fn decode_lesson_text(bytes: &[u8]) -> Result<LessonText, DecodeError> {
     let (_version, body) = envelope::verify(bytes)?;
     let payload = envelope::strip_kind(Kind::LessonText, body)?;
     if payload.is_empty() {

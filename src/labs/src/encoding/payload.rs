@@ -7,17 +7,17 @@ use registry::Scenario;
 use registry::chunks::{DecodedConfig, decode_config, decode_old_config};
 use serde::de::DeserializeOwned;
 
-use super::error::BadCode;
+use super::error::DecodeError;
 use super::v1;
 use crate::lab::{Challenge, Lab};
 
 /// A parsed value and the remaining bytes.
-type ParseResult<'a, T> = Result<(T, &'a [u8]), BadCode>;
+type ParseResult<'a, T> = Result<(T, &'a [u8]), DecodeError>;
 
 /// The only part of parsing a lab that differs between versions.
 type ScenarioParser = fn(&[u8]) -> ParseResult<'_, Scenario>;
 
-pub(super) fn read_lab(bytes: &[u8], take_scenario: ScenarioParser) -> Result<Lab, BadCode> {
+pub(super) fn read_lab(bytes: &[u8], take_scenario: ScenarioParser) -> Result<Lab, DecodeError> {
     let (lab, rest) = take_lab_without_challenge(bytes, take_scenario)?;
     Ok(Lab { challenge: read_challenge(rest)?, ..lab })
 }
@@ -26,20 +26,19 @@ pub(super) fn take_lab_without_challenge(bytes: &[u8], take_scenario: ScenarioPa
     let ((id, title, number, caption), rest) = take(bytes)?;
     let (scenario, rest) = take_scenario(rest)?;
     let ((poster, size, panels, controls, slowdown), rest) = take(rest)?;
-    let lab =
-        Lab { id, title, number, caption, scenario, poster, size, panels, controls, slowed: slowdown, challenge: None };
+    let lab = Lab { id, title, number, caption, scenario, poster, size, panels, controls, slowdown, challenge: None };
     Ok((lab, rest))
 }
 
 /// Parses the end of a lab: the optional challenge, followed by the challenge's settings if it has any.
-pub(super) fn read_challenge(bytes: &[u8]) -> Result<Option<Challenge>, BadCode> {
+pub(super) fn read_challenge(bytes: &[u8]) -> Result<Option<Challenge>, DecodeError> {
     match take(bytes)? {
         (challenge, []) => Ok(challenge),
         (Some(challenge), rest) => match take::<Vec<(String, String)>>(rest)? {
             (settings, []) if !settings.is_empty() => Ok(Some(Challenge { settings, ..challenge })),
-            _ => Err(BadCode::InvalidContent),
+            _ => Err(DecodeError::InvalidContent),
         },
-        (None, _) => Err(BadCode::InvalidContent),
+        (None, _) => Err(DecodeError::InvalidContent),
     }
 }
 
@@ -64,19 +63,19 @@ pub(super) fn take_v1_scenario(bytes: &[u8]) -> ParseResult<'_, Scenario> {
 
 /// Parses the fields that follow the protocol's settings.
 fn finish_scenario(config: Option<DecodedConfig<'_>>) -> ParseResult<'_, Scenario> {
-    let (protocol, rest) = config.ok_or(BadCode::InvalidContent)?;
+    let (protocol, rest) = config.ok_or(DecodeError::InvalidContent)?;
     let ((nodes, clients, seed, network, script, until), rest) = take(rest)?;
     Ok((Scenario { protocol, nodes, clients, seed, network, script, until }, rest))
 }
 
-pub(super) fn read_exactly<T: DeserializeOwned>(bytes: &[u8]) -> Result<T, BadCode> {
+pub(super) fn read_exactly<T: DeserializeOwned>(bytes: &[u8]) -> Result<T, DecodeError> {
     match take(bytes)? {
         (value, []) => Ok(value),
-        _ => Err(BadCode::InvalidContent),
+        _ => Err(DecodeError::InvalidContent),
     }
 }
 
 /// A false length prefix does no harm here, because serde preallocates at most 1 MiB for a collection.
 fn take<T: DeserializeOwned>(bytes: &[u8]) -> ParseResult<'_, T> {
-    postcard::take_from_bytes(bytes).map_err(|_| BadCode::InvalidContent)
+    postcard::take_from_bytes(bytes).map_err(|_| DecodeError::InvalidContent)
 }

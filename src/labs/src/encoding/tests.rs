@@ -12,16 +12,16 @@ use protocol_raft::config::{INITIAL_LOG_ENTRIES_MAX, INITIAL_TERM_MAX};
 use protocol_raft::{InitialDisk, RaftConfig};
 use registry::ProtocolConfig;
 use registry::random;
-use sim::{Action, By, Chance, Change, Latency, Network, ProcessId, Purpose, Span, Target};
+use sim::{Action, DrawPurpose, Initiator, KeyedRng, Latency, LinkOverride, Network, ProcessId, Span, Target};
 
 use super::envelope::{CHECKSUM_BYTES, checksum};
 use super::*;
 use crate::lab::{Challenge, Control, NamedGoal, Panel, Size};
-use crate::lesson_text::{People, Said, Stake, Tally};
+use crate::lesson_text::{LessonSentence, People, Stake, Tally};
 
 fn example_lab() -> Lab {
     let partition = Action::Partition {
-        groups: vec![vec![Target::Process(ProcessId(0))], vec![Target::Role { role: "follower".into(), nth: 0 }]],
+        groups: vec![vec![Target::Process(ProcessId(0))], vec![Target::Role { role: "follower".into(), index: 0 }]],
     };
     Lab {
         id: "two-leaders".into(),
@@ -40,26 +40,26 @@ fn example_lab() -> Lab {
             }],
             seed: u64::MAX,
             network: Network::default(),
-            script: vec![Scheduled { at: Time(3_000_000), by: By::Lesson, action: partition.clone() }],
+            script: vec![Scheduled { at: Time(3_000_000), by: Initiator::Lesson, action: partition.clone() }],
             until: Time(60_000_000),
         },
         poster: Time(3_600_000),
         size: Size::Full,
         panels: vec![Panel::Timeline],
         controls: vec![Control::Cut],
-        slowed: 20,
+        slowdown: 20,
         challenge: Some(Challenge {
             goal: "Do it.".into(),
             goals: vec![NamedGoal {
                 text: "Two".into(),
                 goal: Goal::Reach(Predicate::All(vec![
-                    Predicate::LeadersAtOnce { count: 2, lasting: SpanText(Span::from_secs(5)) },
+                    Predicate::LeadersAtOnce { count: 2, duration: SpanText(Span::from_secs(5)) },
                     Predicate::Not(Box::new(Predicate::Leaders(1))),
                 ])),
             }],
             fault_budget: 1,
             hints: vec!["Cut.".into()],
-            solution: vec![Scheduled { at: Time(2_000_000), by: By::Reader, action: partition }],
+            solution: vec![Scheduled { at: Time(2_000_000), by: Initiator::Reader, action: partition }],
             settings: Vec::new(),
         }),
     }
@@ -69,19 +69,19 @@ fn example_lab() -> Lab {
 fn a_trusted_lab_decodes_separately_from_its_challenge() {
     for challenge in [None, example_lab().challenge] {
         let original = Lab { challenge, ..example_lab() };
-        let bytes = URL_SAFE_NO_PAD.decode(encode(&original)).unwrap();
-        let (decoded, encoded_challenge) = decode_own(&bytes).unwrap();
+        let bytes = URL_SAFE_NO_PAD.decode(encode_lab(&original)).unwrap();
+        let (decoded, encoded_challenge) = decode_trusted_lab(&bytes).unwrap();
         assert_eq!(decoded, Lab { challenge: None, ..original.clone() });
         assert_eq!(encoded_challenge.has_challenge(), original.challenge.is_some());
-        assert_eq!(encoded_challenge.open(), Ok(original.challenge));
-        assert!(decode_own(&bytes[..bytes.len() - 1]).is_err());
+        assert_eq!(encoded_challenge.decode(), Ok(original.challenge));
+        assert!(decode_trusted_lab(&bytes[..bytes.len() - 1]).is_err());
     }
 }
 
 #[test]
 fn a_lesson_text_round_trips() {
     let lesson_text = LessonText {
-        says: vec![Said {
+        sentences: vec![LessonSentence {
             why_at: Some(Time(7)),
             at: Time(300_000),
             text: "*A* is cut off.".into(),
@@ -89,15 +89,19 @@ fn a_lesson_text_round_trips() {
             because: Vec::new(),
         }],
         stake: Stake {
-            people: People { named: vec![(ProcessId(5), "Ana".into())], ..People::default() },
-            tallies: vec![Tally { of: Some(OpKind::Append), accepted: "Yes".into(), refused: "No".into() }],
+            people: People { names: vec![(ProcessId(5), "Ana".into())], ..People::default() },
+            tallies: vec![Tally {
+                op_kind: Some(OpKind::Append),
+                accepted_label: "Yes".into(),
+                refused_label: "No".into(),
+            }],
             ..Stake::default()
         },
         ..LessonText::default()
     };
     let bytes = |text: String| URL_SAFE_NO_PAD.decode(text).unwrap();
     assert_eq!(decode_lesson_text(&bytes(encode_lesson_text(&lesson_text))), Ok(lesson_text));
-    assert_eq!(decode_lesson_text(&bytes(encode(&example_lab()))), Err(BadCode::WrongKind));
+    assert_eq!(decode_lesson_text(&bytes(encode_lab(&example_lab()))), Err(DecodeError::WrongKind));
     assert_eq!(decode_lesson_text(&bytes(encode_lesson_text(&LessonText::default()))), Ok(LessonText::default()));
     assert!(encode_lesson_text(&LessonText::default()).len() < 24, "the default should take almost no space");
 }
@@ -116,14 +120,14 @@ fn code_with_checksum(mut bytes: Vec<u8>) -> String {
 
 /// Returns the example lab's code with edited bytes and a matching checksum.
 fn edited_code(edit: impl FnOnce(&mut Vec<u8>)) -> String {
-    let mut bytes = bytes_without_checksum(&encode(&example_lab()));
+    let mut bytes = bytes_without_checksum(&encode_lab(&example_lab()));
     edit(&mut bytes);
     code_with_checksum(bytes)
 }
 
 /// Decodes `code` as a lab and as a run, asserts that any result is valid, and returns whether there was one.
 fn assert_rejected_or_valid(code: &str) -> bool {
-    let lab = decode(code);
+    let lab = decode_lab(code);
     if let Ok(lab) = &lab {
         assert_eq!(lab.scenario.validate(), Ok(()));
         assert!(lab.poster <= lab.scenario.until);
@@ -139,8 +143,8 @@ fn assert_rejected_or_valid(code: &str) -> bool {
 
 #[test]
 fn a_lab_round_trips_through_a_url_safe_code() {
-    let code = encode(&example_lab());
-    assert_eq!(decode(&code), Ok(example_lab()));
+    let code = encode_lab(&example_lab());
+    assert_eq!(decode_lab(&code), Ok(example_lab()));
     assert!(code.bytes().all(|byte| byte.is_ascii_alphanumeric() || byte == b'-' || byte == b'_'), "{code}");
 }
 
@@ -159,21 +163,25 @@ fn a_run_of_twenty_actions_round_trips_within_two_kilobytes() {
 #[test]
 fn a_code_of_the_wrong_kind_is_rejected() {
     let lab = example_lab();
-    assert_eq!(decode_run(&encode(&lab)), Err(BadCode::WrongKind));
-    assert_eq!(decode(&encode_run(&lab.scenario, lab.poster)), Err(BadCode::WrongKind));
-    assert_eq!(decode(&encode_act(&Action::HealAll)), Err(BadCode::WrongKind));
-    assert_eq!(decode(&edited_code(|bytes| bytes[1] = 4)), Err(BadCode::InvalidContent), "there is no fifth kind");
-    assert_eq!(decode(&code_with_checksum(vec![VERSION])), Err(BadCode::InvalidContent), "the kind is missing");
+    assert_eq!(decode_run(&encode_lab(&lab)), Err(DecodeError::WrongKind));
+    assert_eq!(decode_lab(&encode_run(&lab.scenario, lab.poster)), Err(DecodeError::WrongKind));
+    assert_eq!(decode_lab(&encode_action(&Action::HealAll)), Err(DecodeError::WrongKind));
+    assert_eq!(
+        decode_lab(&edited_code(|bytes| bytes[1] = 4)),
+        Err(DecodeError::InvalidContent),
+        "there is no fifth kind"
+    );
+    assert_eq!(decode_lab(&code_with_checksum(vec![VERSION])), Err(DecodeError::InvalidContent), "the kind is missing");
 }
 
 #[test]
 fn an_invalid_run_is_rejected() {
     let lab = example_lab();
     let late = encode_run(&lab.scenario, Time(lab.scenario.until.0 + 1));
-    assert_eq!(decode_run(&late), Err(BadCode::InvalidContent), "the time is after the end");
+    assert_eq!(decode_run(&late), Err(DecodeError::InvalidContent), "the time is after the end");
     let mut invalid = lab.scenario;
     invalid.nodes.clear();
-    assert!(matches!(decode_run(&encode_run(&invalid, Time::ZERO)), Err(BadCode::InvalidScenario(_))));
+    assert!(matches!(decode_run(&encode_run(&invalid, Time::ZERO)), Err(DecodeError::InvalidScenario(_))));
 }
 
 #[test]
@@ -181,7 +189,7 @@ fn the_largest_valid_scenario_fits_in_a_code() {
     let text_of_size = |bytes: usize| "\u{7ff}".repeat(bytes / 2);
     let name = |index: usize| format!("{index:03}{}", text_of_size(NAME_BYTES_MAX - 4));
     let servers = || (0..100).map(ProcessId);
-    let change = Change {
+    let change = LinkOverride {
         latency: Some(Latency::LongTail { usual: SPAN_MAX, most: SPAN_MAX }),
         loss: Some(SHARE_MAX),
         duplication: Some(SHARE_MAX),
@@ -194,9 +202,9 @@ fn the_largest_valid_scenario_fits_in_a_code() {
         value: text_of_size(KEY_VALUE_BYTES_MAX),
     };
     let request = Action::Request { to: ProcessId(100).into(), op: cas };
-    let candidates = |count: usize| vec![Target::Role { role: "candidate".into(), nth: 99 }; count];
+    let candidates = |count: usize| vec![Target::Role { role: "candidate".into(), index: 99 }; count];
     let partition = Action::Partition { groups: vec![candidates(100), candidates(100)] };
-    let at_the_end = |action| Scheduled { at: RUN_END_MAX, by: By::Reader, action };
+    let at_the_end = |action| Scheduled { at: RUN_END_MAX, by: Initiator::Reader, action };
     let partition_count = SCRIPT_NODE_REFERENCES_MAX / 200;
     let mut script = vec![at_the_end(partition); partition_count];
     script.resize(SCRIPT_ACTIONS_MAX, at_the_end(request));
@@ -237,26 +245,30 @@ fn the_largest_valid_scenario_fits_in_a_code() {
 
 #[test]
 fn each_kind_of_damage_has_its_error() {
-    let code = encode(&example_lab());
-    assert_eq!(decode(""), Err(BadCode::Malformed));
-    assert_eq!(decode("no such code!"), Err(BadCode::Malformed));
-    assert_eq!(decode(&"A".repeat(CODE_CHARS_MAX + 1)), Err(BadCode::TooLong));
+    let code = encode_lab(&example_lab());
+    assert_eq!(decode_lab(""), Err(DecodeError::Malformed));
+    assert_eq!(decode_lab("no such code!"), Err(DecodeError::Malformed));
+    assert_eq!(decode_lab(&"A".repeat(CODE_CHARS_MAX + 1)), Err(DecodeError::TooLong));
     let mut changed = code.clone().into_bytes();
     changed[40] = if changed[40] == b'A' { b'B' } else { b'A' };
-    assert_eq!(decode(&String::from_utf8(changed).unwrap()), Err(BadCode::ChecksumMismatch));
-    assert_eq!(decode(&edited_code(|bytes| bytes[0] = 9)), Err(BadCode::UnsupportedVersion(9)));
-    assert_eq!(decode(&edited_code(|bytes| bytes.push(0))), Err(BadCode::InvalidContent), "a trailing byte");
-    assert_eq!(decode(&edited_code(|bytes| bytes.truncate(20))), Err(BadCode::InvalidContent), "a truncated payload");
+    assert_eq!(decode_lab(&String::from_utf8(changed).unwrap()), Err(DecodeError::ChecksumMismatch));
+    assert_eq!(decode_lab(&edited_code(|bytes| bytes[0] = 9)), Err(DecodeError::UnsupportedVersion(9)));
+    assert_eq!(decode_lab(&edited_code(|bytes| bytes.push(0))), Err(DecodeError::InvalidContent), "a trailing byte");
+    assert_eq!(
+        decode_lab(&edited_code(|bytes| bytes.truncate(20))),
+        Err(DecodeError::InvalidContent),
+        "a truncated payload"
+    );
 }
 
 #[test]
 fn an_invalid_lab_is_rejected() {
     let mut invalid = example_lab();
     invalid.scenario.nodes.clear();
-    assert!(matches!(decode(&encode(&invalid)), Err(BadCode::InvalidScenario(_))));
+    assert!(matches!(decode_lab(&encode_lab(&invalid)), Err(DecodeError::InvalidScenario(_))));
     let mut invalid = example_lab();
     invalid.poster = Time(60_000_001);
-    assert_eq!(decode(&encode(&invalid)), Err(BadCode::InvalidContent), "the poster is after the end");
+    assert_eq!(decode_lab(&encode_lab(&invalid)), Err(DecodeError::InvalidContent), "the poster is after the end");
 }
 
 #[test]
@@ -267,7 +279,7 @@ fn a_lab_that_exceeds_a_limit_is_rejected() {
     let edits: [fn(&mut Lab); 6] = [
         |lab| lab.panels = vec![Panel::Logs; LIST_ITEMS_MAX + 1],
         |lab| lab.controls = vec![Control::Cut; LIST_ITEMS_MAX + 1],
-        |lab| lab.slowed = 101,
+        |lab| lab.slowdown = 101,
         |lab| challenge(lab).hints = vec![String::new(); LIST_ITEMS_MAX + 1],
         |lab| challenge(lab).goals = vec![challenge(lab).goals[0].clone(); LIST_ITEMS_MAX + 1],
         |lab| challenge(lab).solution = vec![lab.scenario.script[0].clone(); SCRIPT_ACTIONS_MAX + 1],
@@ -275,7 +287,7 @@ fn a_lab_that_exceeds_a_limit_is_rejected() {
     for (index, edit) in edits.iter().enumerate() {
         let mut oversized = example_lab();
         edit(&mut oversized);
-        assert_eq!(decode(&encode(&oversized)), Err(BadCode::InvalidContent), "edit {index}");
+        assert_eq!(decode_lab(&encode_lab(&oversized)), Err(DecodeError::InvalidContent), "edit {index}");
     }
 }
 
@@ -287,8 +299,8 @@ fn deeply_nested_predicates_are_rejected_without_a_stack_overflow() {
         predicate = Predicate::Not(Box::new(predicate));
     }
     deep.challenge.as_mut().unwrap().goals[0].goal = Goal::Keep(predicate);
-    assert_eq!(decode(&encode(&deep)), Err(BadCode::InvalidContent));
-    assert_eq!(decode(&encode(&example_lab())), Ok(example_lab()), "the nesting depth resets after an error");
+    assert_eq!(decode_lab(&encode_lab(&deep)), Err(DecodeError::InvalidContent));
+    assert_eq!(decode_lab(&encode_lab(&example_lab())), Ok(example_lab()), "the nesting depth resets after an error");
 }
 
 #[test]
@@ -300,9 +312,9 @@ fn a_false_length_is_rejected_without_allocating_it() {
         bytes.extend([0xff, 0xff, 0xff, 0xff, 0x0f]);
         code_with_checksum(bytes)
     };
-    assert_eq!(decode(&with_huge_length(Kind::Lab, &[])), Err(BadCode::InvalidContent));
+    assert_eq!(decode_lab(&with_huge_length(Kind::Lab, &[])), Err(DecodeError::InvalidContent));
     let raft = postcard::to_allocvec(&ProtocolConfig::Raft(RaftConfig::default())).unwrap();
-    assert_eq!(decode_run(&with_huge_length(Kind::Run, &raft)), Err(BadCode::InvalidContent));
+    assert_eq!(decode_run(&with_huge_length(Kind::Run, &raft)), Err(DecodeError::InvalidContent));
 }
 
 /// Returns labs and runs, in old and current versions.
@@ -314,18 +326,18 @@ fn example_codes() -> Vec<String> {
         include_str!("../../../course/tests/golden/all-of-version-2.run2"),
     ];
     let runs = (0..4).map(|seed| random::scenario("raft", seed)).map(|scenario| encode_run(&scenario, Time::ZERO));
-    golden.iter().map(|code| code.trim_end().to_owned()).chain([encode(&example_lab())]).chain(runs).collect()
+    golden.iter().map(|code| code.trim_end().to_owned()).chain([encode_lab(&example_lab())]).chain(runs).collect()
 }
 
 #[test]
 fn a_mutated_code_is_either_rejected_or_valid() {
     let codes: Vec<Vec<u8>> = example_codes().iter().map(|code| bytes_without_checksum(code)).collect();
-    let rng = Chance::new(1);
+    let rng = KeyedRng::new(1);
     let mut draw_count = 0;
     let mut random_below = |bound: usize| {
         draw_count += 1;
         let high = Span(u64::try_from(bound - 1).unwrap());
-        usize::try_from(rng.span(Purpose::Fault, 0, Time::ZERO, draw_count, Span::ZERO, high).0).unwrap()
+        usize::try_from(rng.span(DrawPurpose::Fault, 0, Time::ZERO, draw_count, Span::ZERO, high).0).unwrap()
     };
     let mut accepted_count = 0;
     for round in 0..100_000 {

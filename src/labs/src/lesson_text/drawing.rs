@@ -48,7 +48,7 @@ pub enum Drawing {
 
 impl Drawing {
     /// Returns the first scene that the run's protocol can supply.
-    pub fn scene_of(run: &Run) -> Option<Self> {
+    pub fn first_supported_by(run: &Run) -> Option<Self> {
         let candidates = [
             Self::Sites,
             Self::Keys,

@@ -9,31 +9,31 @@ use serde::{Deserialize, Serialize};
 use sim::Time;
 
 pub use drawing::Drawing;
-pub use stake::{Holdings, Ledger, People, Shelf, Stake, Tally, Thing};
+pub use stake::{Holdings, Inventory, ItemIcon, Ledger, People, Stake, Tally};
 
-pub const SAID_MAX: usize = 90;
+pub const SENTENCE_CHARS_MAX: usize = 90;
 
 /// A lesson's text for a lab. It is separate from the [`Lab`](crate::Lab), so it doesn't affect the lab's code.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct LessonText {
     /// The narration of the lesson's unmodified run, sorted by time.
-    pub says: Vec<Said>,
+    pub sentences: Vec<LessonSentence>,
     pub stake: Stake,
-    pub attack: Attack,
+    pub attack: AttackMode,
     /// The time at which the run answers the first question about it. Until then, the picture hides theoretical curves.
-    pub answered: Option<Time>,
+    pub answer_time: Option<Time>,
 }
 
 impl LessonText {
     /// Returns the sentence to show at `now`, or `None` before the first one.
-    pub fn said_at(&self, now: Time) -> Option<&Said> {
-        self.says.iter().take_while(|sentence| sentence.at <= now).last()
+    pub fn sentence_at(&self, now: Time) -> Option<&LessonSentence> {
+        self.sentences.iter().take_while(|sentence| sentence.at <= now).last()
     }
 }
 
 /// The property that a lab's *Attack it* button tries to break.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-pub enum Attack {
+pub enum AttackMode {
     /// The protocol's invariants.
     #[default]
     Invariants,
@@ -44,7 +44,7 @@ pub enum Attack {
     Off,
 }
 
-impl Attack {
+impl AttackMode {
     /// Whether a lab with this view shows the button.
     pub fn is_offered(&self, view: &View) -> bool {
         match self {
@@ -57,7 +57,7 @@ impl Attack {
 
 /// A sentence that is shown from `at` until the next one starts.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Said {
+pub struct LessonSentence {
     pub at: Time,
     /// Plain text, in which `*A*` marks a node's name.
     pub text: String,
@@ -70,11 +70,11 @@ pub struct Said {
     pub because: Vec<String>,
 }
 
-impl Said {
+impl LessonSentence {
     /// Finds the event that matches `why`: the last one up to `self.at`, or else the first one from there to `until`.
     ///
     /// There are too many messages and timers to search, so those are found only with `why_at`.
-    pub fn event(&self, run: &Run, until: Time) -> Option<EventView> {
+    pub fn find_event(&self, run: &Run, until: Time) -> Option<EventView> {
         if self.why.is_empty() {
             return None;
         }
@@ -93,9 +93,11 @@ mod tests {
 
     #[test]
     fn a_sentence_is_shown_until_the_next_one_starts() {
-        let sentence = |at, text: &str| Said { at: Time(at), text: text.to_owned(), ..Said::default() };
-        let lesson_text = LessonText { says: vec![sentence(10, "one"), sentence(20, "two")], ..LessonText::default() };
-        let text_at = |at| lesson_text.said_at(Time(at)).map(|sentence| &*sentence.text);
+        let sentence =
+            |at, text: &str| LessonSentence { at: Time(at), text: text.to_owned(), ..LessonSentence::default() };
+        let lesson_text =
+            LessonText { sentences: vec![sentence(10, "one"), sentence(20, "two")], ..LessonText::default() };
+        let text_at = |at| lesson_text.sentence_at(Time(at)).map(|sentence| &*sentence.text);
         assert_eq!(
             [text_at(9), text_at(10), text_at(19), text_at(20), text_at(99)],
             [None, Some("one"), Some("one"), Some("two"), Some("two")]

@@ -17,21 +17,21 @@ pub struct Stake {
     pub tallies: Vec<Tally>,
     /// The tallies ignore requests before this time.
     pub tally_since: Option<Time>,
-    pub shelf: Option<Shelf>,
+    pub inventory: Option<Inventory>,
     pub ledger: Option<Ledger>,
     /// The picture on the stage; `None` for the default ring or rows of servers.
     pub picture: Option<Drawing>,
     pub holdings: Option<Holdings>,
     /// The label for periods in which no server could commit.
-    pub standstill: Option<String>,
+    pub outage_label: Option<String>,
 }
 
 impl Stake {
     /// Whether the story is about the machines rather than their users. If so, the stage shows their logs.
-    pub fn is_of_machines(&self) -> bool {
-        self.people.named.is_empty()
+    pub fn is_about_machines(&self) -> bool {
+        self.people.names.is_empty()
             && matches!(self.holdings, None | Some(Holdings::Figures | Holdings::Scene(_)))
-            && self.standstill.is_none()
+            && self.outage_label.is_none()
     }
 
     pub fn has_scene(&self) -> bool {
@@ -55,7 +55,7 @@ impl Stake {
     }
 
     /// Returns the key of [`Holdings::Copies`], if the lab shows copies.
-    pub fn copies(&self) -> Option<&str> {
+    pub fn copies_key(&self) -> Option<&str> {
         match &self.holdings {
             Some(Holdings::Copies(key)) => Some(key),
             _ => None,
@@ -63,11 +63,11 @@ impl Stake {
     }
 
     /// Returns the query for the numbers behind the tallies, the inventory and the ledger.
-    pub fn asked(&self) -> ImpactQuery {
+    pub fn impact_query(&self) -> ImpactQuery {
         ImpactQuery {
-            op_kinds_to_count: self.tallies.iter().map(|tally| tally.of).collect(),
+            op_kinds_to_count: self.tallies.iter().map(|tally| tally.op_kind).collect(),
             period: self.tally_since.map(|since| since..Time(u64::MAX)),
-            stock_level_key: self.shelf.as_ref().map(|shelf| shelf.key.clone()),
+            stock_level_key: self.inventory.as_ref().map(|shelf| shelf.key.clone()),
             payment_amounts_key: self.ledger.as_ref().map(|ledger| ledger.key.clone()),
         }
     }
@@ -92,11 +92,11 @@ pub enum Holdings {
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct People {
     /// Sorted by process id.
-    pub named: Vec<(ProcessId, String)>,
+    pub names: Vec<(ProcessId, String)>,
     /// The label for a request that succeeded; empty for the default.
-    pub served: String,
+    pub served_label: String,
     /// The label for a request that failed; empty for the default.
-    pub refused: String,
+    pub refused_label: String,
     /// Text replacements in the descriptions of requests, such as `x + ` with `order `.
     pub phrases: Vec<(String, String)>,
 }
@@ -104,14 +104,14 @@ pub struct People {
 impl People {
     /// Returns `None` for a client that isn't a person.
     pub fn name_of(&self, client: ProcessId) -> Option<&str> {
-        self.named.iter().find(|(id, _)| *id == client).map(|(_, name)| name.as_str())
+        self.names.iter().find(|(id, _)| *id == client).map(|(_, name)| name.as_str())
     }
 
     /// Returns the lesson's label for a request's outcome, or `None` to use the default.
-    pub fn word_for(&self, verdict: Verdict) -> Option<&str> {
+    pub fn label_for(&self, verdict: Verdict) -> Option<&str> {
         let label = match verdict {
-            Verdict::Ok => &self.served,
-            Verdict::Failed => &self.refused,
+            Verdict::Ok => &self.served_label,
+            Verdict::Failed => &self.refused_label,
             Verdict::Unknown => return None,
         };
         (!label.is_empty()).then_some(label)
@@ -122,28 +122,28 @@ impl People {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Tally {
     /// The kind of request to count; `None` counts all of them.
-    pub of: Option<OpKind>,
+    pub op_kind: Option<OpKind>,
     /// For example, `Orders accepted`.
-    pub accepted: String,
+    pub accepted_label: String,
     /// For example, `Turned away`.
-    pub refused: String,
+    pub refused_label: String,
 }
 
 /// A supply of items that can run out, drawn as a shelf.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Shelf {
+pub struct Inventory {
     /// The key that stores the number of items.
     pub key: String,
-    pub thing: Thing,
+    pub icon: ItemIcon,
     /// For example, `lamps in stock`.
-    pub things: String,
+    pub items_label: String,
     /// Named groups of servers, such as `The west`, each of which may see a different number.
     pub sides: Vec<(String, Vec<ProcessId>)>,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
-pub enum Thing {
+pub enum ItemIcon {
     Lamp,
     Parcel,
     Seat,
@@ -157,9 +157,9 @@ pub struct Ledger {
     /// The key to which the amounts are written.
     pub key: String,
     /// For example, `What Ana was told`.
-    pub told: String,
+    pub confirmed_heading: String,
     /// For example, `What her card was charged`.
-    pub recorded: String,
+    pub recorded_heading: String,
     /// Whether to compare the number of entries instead of their sum.
-    pub counted: bool,
+    pub compares_counts: bool,
 }

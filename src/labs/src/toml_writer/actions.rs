@@ -3,7 +3,7 @@
 use model::choice::choice_name;
 use model::op::{Admin, AdminKind, Op, ReadMode};
 use model::settings::text::SpanDisplay;
-use sim::{Action, ClockChange, Pick, Span, Target};
+use sim::{Action, ClockChange, MessageSelector, Span, Target};
 
 use super::values::{Field, ProcessNames, array, format_span, inline_table, link_change_fields, quote};
 
@@ -16,10 +16,10 @@ pub(super) fn format_action(names: ProcessNames<'_>, action: &Action<Op>) -> Str
         Action::Partition { groups } => format!("partition = {}", format_groups(names, groups)),
         Action::PartitionOneWay { groups } => format!("partition_one_way = {}", format_groups(names, groups)),
         Action::Isolate(node) => format!("isolate = {}", target(node)),
-        Action::Cut { from, to, both } => format!("cut{} = {}", direction_suffix(*both), link(from, to)),
-        Action::Heal { from, to, both } => format!("heal{} = {}", direction_suffix(*both), link(from, to)),
+        Action::Cut { from, to, both_ways: both } => format!("cut{} = {}", direction_suffix(*both), link(from, to)),
+        Action::Heal { from, to, both_ways: both } => format!("heal{} = {}", direction_suffix(*both), link(from, to)),
         Action::HealAll => "heal_all = true".to_owned(),
-        Action::Shape { from, to, both, change } => {
+        Action::Shape { from, to, both_ways: both, change } => {
             let mut fields = endpoint_fields(names, from.as_ref(), to.as_ref());
             fields.extend(both.then(|| ("both", true.to_string())));
             fields.extend(change.iter().flat_map(link_change_fields));
@@ -27,25 +27,25 @@ pub(super) fn format_action(names: ProcessNames<'_>, action: &Action<Op>) -> Str
         }
         Action::DropMessage(pick) => format!("drop_message = {}", inline_table(message_fields(names, pick))),
         Action::DuplicateMessage(pick) => format!("duplicate_message = {}", inline_table(message_fields(names, pick))),
-        Action::DelayMessage { pick, by } => {
+        Action::DelayMessage { selector: pick, delay: by } => {
             let mut fields = message_fields(names, pick);
             fields.push(("by", format_span(*by)));
             format!("delay_message = {}", inline_table(fields))
         }
         Action::Crash(node) => format!("crash = {}", target(node)),
-        Action::CrashTorn { who: node, kept } => {
+        Action::CrashTorn { target: node, kept_writes: kept } => {
             format!("crash_torn = {}", inline_table([("node", target(node)), ("kept", kept.to_string())]))
         }
         Action::Restart(node) => format!("restart = {}", target(node)),
         Action::Wipe(node) => format!("wipe = {}", target(node)),
-        Action::SetFsync { who: node, lies: true } => format!("fsync_lies = {}", target(node)),
-        Action::SetFsync { who: node, lies: false } => format!("fsync_works = {}", target(node)),
+        Action::SetFsync { target: node, is_lying: true } => format!("fsync_lies = {}", target(node)),
+        Action::SetFsync { target: node, is_lying: false } => format!("fsync_works = {}", target(node)),
         Action::Pause(node) => format!("pause = {}", target(node)),
         Action::Resume(node) => format!("resume = {}", target(node)),
-        Action::Slow { who: node, times } => {
+        Action::Slow { target: node, ms_per_input: times } => {
             format!("slow = {}", inline_table([("node", target(node)), ("times", times.to_string())]))
         }
-        Action::SetClock { who: node, change } => {
+        Action::SetClock { target: node, change } => {
             let change = match change {
                 ClockChange::Step(micros) => {
                     let sign = if *micros < 0 { "-" } else { "" };
@@ -55,7 +55,7 @@ pub(super) fn format_action(names: ProcessNames<'_>, action: &Action<Op>) -> Str
             };
             format!("clock = {}", inline_table([("node", target(node)), change]))
         }
-        Action::Expire { who: node, timer } => {
+        Action::Expire { target: node, timer } => {
             format!("expire = {}", inline_table([("node", target(node)), ("timer", quote(timer))]))
         }
         Action::Request { to, op } => format_request(names, to, op),
@@ -101,7 +101,7 @@ fn format_request(names: ProcessNames<'_>, to: &Target, op: &Op) -> String {
 }
 
 fn format_admin_request(names: ProcessNames<'_>, to: &Target, admin: &Admin) -> String {
-    let leader = Target::Role { role: "leader".to_owned(), nth: 0 };
+    let leader = Target::Role { role: "leader".to_owned(), index: 0 };
     let mut fields = Vec::new();
     if *to != leader {
         fields.push(("ask", names.target(to)));
@@ -145,10 +145,10 @@ fn format_admin_request(names: ProcessNames<'_>, to: &Target, admin: &Admin) -> 
     format!("{keyword} = {}", inline_table(fields))
 }
 
-fn message_fields(names: ProcessNames<'_>, pick: &Pick) -> Vec<Field> {
+fn message_fields(names: ProcessNames<'_>, pick: &MessageSelector) -> Vec<Field> {
     match pick {
-        Pick::Id(id) => vec![("id", id.0.to_string())],
-        Pick::Fitting { kind, from, to, nth: index } => {
+        MessageSelector::Id(id) => vec![("id", id.0.to_string())],
+        MessageSelector::Matching { kind, from, to, index } => {
             let mut fields: Vec<_> = kind.iter().map(|kind| ("kind", quote(kind))).collect();
             fields.extend(endpoint_fields(names, from.as_ref(), to.as_ref()));
             fields.extend((*index > 0).then(|| ("nth", index.to_string())));

@@ -9,7 +9,7 @@ use core::fmt::{self, Write as _};
 use model::op::OpKind;
 use model::scenario::{ClientConfig, Scheduled};
 use registry::Scenario;
-use sim::{By, Network, Quality, Share, Time};
+use sim::{Initiator, LinkQuality, Network, Share, Time};
 
 use actions::format_action;
 use settings::format_settings;
@@ -17,7 +17,7 @@ use values::{ProcessNames, array, format_latency, format_share, format_span, for
 
 /// The parts of a lab file that don't come from the scenario.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Heading<'a> {
+pub struct LabHeader<'a> {
     /// Lowercase words joined by hyphens.
     pub id: &'a str,
     pub title: &'a str,
@@ -26,21 +26,21 @@ pub struct Heading<'a> {
     /// The time at which the lab opens. Must not be after the end of the run.
     pub poster: Time,
     /// Any number of lines for the top of the file, without `#`.
-    pub remark: &'a str,
+    pub comment: &'a str,
 }
 
 /// Returns a lab file that parses back to `scenario`, which must be valid.
-pub fn lab_toml(scenario: &Scenario, header: &Heading<'_>) -> String {
+pub fn to_lab_toml(scenario: &Scenario, header: &LabHeader<'_>) -> String {
     let mut toml = String::new();
     write_lab(&mut toml, scenario, header).expect("writing to a string does not fail");
     toml
 }
 
-fn write_lab(out: &mut String, scenario: &Scenario, header: &Heading<'_>) -> fmt::Result {
+fn write_lab(out: &mut String, scenario: &Scenario, header: &LabHeader<'_>) -> fmt::Result {
     let names = ProcessNames(scenario);
     let (settings, undeclared_nodes) = format_settings(scenario)?;
 
-    for line in header.remark.lines() {
+    for line in header.comment.lines() {
         let line: String = line.chars().map(|c| if c.is_control() { ' ' } else { c }).collect();
         writeln!(out, "{}", format!("# {line}").trim_end())?;
     }
@@ -78,7 +78,7 @@ fn write_client(out: &mut String, names: ProcessNames<'_>, client: &ClientConfig
 }
 
 fn write_network(out: &mut String, names: ProcessNames<'_>, network: &Network) -> fmt::Result {
-    let Quality { latency, loss, duplication, reordering } = network.quality;
+    let LinkQuality { latency, loss, duplication, reordering } = network.quality;
     writeln!(out, "\n[network]\nlatency = {}", format_latency(latency))?;
     for (key, share) in [("loss", loss), ("duplication", duplication), ("reordering", reordering)] {
         if share != Share(0) {
@@ -103,7 +103,7 @@ fn write_network(out: &mut String, names: ProcessNames<'_>, network: &Network) -
 
 fn write_scheduled_action(out: &mut String, names: ProcessNames<'_>, scheduled: &Scheduled) -> fmt::Result {
     writeln!(out, "\n[[at]]\ntime = {}", format_time(scheduled.at))?;
-    if scheduled.by == By::Reader {
+    if scheduled.by == Initiator::Reader {
         writeln!(out, "by = \"reader\"")?;
     }
     writeln!(out, "do = {{ {} }}", format_action(names, &scheduled.action))

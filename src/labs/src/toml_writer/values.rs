@@ -4,7 +4,7 @@ use core::fmt::Display;
 
 use model::settings::text::{SpanDisplay, format_percent_number};
 use registry::Scenario;
-use sim::{Change, Latency, ProcessId, Share, Span, Target, Time};
+use sim::{Latency, LinkOverride, ProcessId, Share, Span, Target, Time};
 
 /// A key, and its value as TOML.
 pub(super) type Field = (&'static str, String);
@@ -17,8 +17,8 @@ impl ProcessNames<'_> {
     pub(super) fn target(self, target: &Target) -> String {
         match target {
             Target::Process(id) => self.process(*id),
-            Target::Role { role, nth: 0 } => quote(role),
-            Target::Role { role, nth: index } => quote(&format!("{role}:{index}")),
+            Target::Role { role, index: 0 } => quote(role),
+            Target::Role { role, index } => quote(&format!("{role}:{index}")),
         }
     }
 
@@ -34,7 +34,7 @@ impl ProcessNames<'_> {
     }
 }
 
-pub(super) fn link_change_fields(change: &Change) -> Vec<Field> {
+pub(super) fn link_change_fields(change: &LinkOverride) -> Vec<Field> {
     let mut fields: Vec<_> = change.latency.map(|latency| ("latency", format_latency(latency))).into_iter().collect();
     let shares = [("loss", change.loss), ("duplication", change.duplication), ("reordering", change.reordering)];
     fields.extend(shares.into_iter().filter_map(|(key, share)| Some((key, format_share(share?)))));

@@ -1,6 +1,9 @@
 //! Headlines for the external actions of the reader and the lesson.
 
-use sim::{By, Change, ClockChange, Event, EventId, EventKind as Kind, Latency, Loss, ProcessId, Share, Span};
+use sim::{
+    ClockChange, DropReason, Event, EventId, EventKind as Kind, Initiator, Latency, LinkOverride, ProcessId, Share,
+    Span,
+};
 
 use super::{Importance, Narrate, Narration, NarrationContext, first_fitting_text, format_span};
 use crate::protocol_view::kind;
@@ -11,11 +14,11 @@ const GROUPING_WINDOW: Span = Span::from_millis(50);
 
 /// Narrates one author's recent actions in one sentence: `You crash DNS and auth.`, `D crashes and restarts.`
 pub(super) fn narrate<P: Narrate>(ctx: &NarrationContext<'_, P>, event: &Event<P>) -> Option<Narration> {
-    let by = event.kind.author().filter(|_| !matches!(event.kind, Kind::Refused { .. }))?;
+    let by = event.kind.initiator().filter(|_| !matches!(event.kind, Kind::Refused { .. }))?;
     if let Kind::Requested { op, .. } = &event.kind {
         let request = words::describe_request::<P>(ctx.names, op);
         let text = format!("You ask {} to {request}.", ctx.name(event.process?));
-        return (by == By::Reader).then(|| Narration::new(Importance::ExternalAction, text));
+        return (by == Initiator::Reader).then(|| Narration::new(Importance::ExternalAction, text));
     }
     if let Some(text) = P::narrate_fault(ctx, event) {
         return Some(Narration::new(Importance::ExternalAction, text));
@@ -40,10 +43,10 @@ pub(super) fn narrate<P: Narrate>(ctx: &NarrationContext<'_, P>, event: &Event<P
 }
 
 /// Ranks an action. It is only a step if the lesson fires a timer early or interferes with a single message.
-fn importance<P: Narrate>(event: &Event<P>, by: By) -> Importance {
+fn importance<P: Narrate>(event: &Event<P>, by: Initiator) -> Importance {
     match event.kind {
         Kind::Expired { .. } | Kind::Dropped { .. } | Kind::Delayed { .. } | Kind::Duplicated { .. }
-            if by == By::Lesson =>
+            if by == Initiator::Lesson =>
         {
             Importance::IntermediateStep
         }
@@ -52,10 +55,14 @@ fn importance<P: Narrate>(event: &Event<P>, by: By) -> Importance {
 }
 
 /// Groups an event and its author's actions shortly before it by kind.
-fn recent_groups<'a, P: Narrate>(ctx: &NarrationContext<'a, P>, event: &'a Event<P>, by: By) -> Vec<Vec<&'a Event<P>>> {
+fn recent_groups<'a, P: Narrate>(
+    ctx: &NarrationContext<'a, P>,
+    event: &'a Event<P>,
+    by: Initiator,
+) -> Vec<Vec<&'a Event<P>>> {
     let is_recent = |action: &&Event<P>| event.at.since(action.at) < GROUPING_WINDOW;
     let alike =
-        |action: &&Event<P>| action.kind.author() == Some(by) && importance(action, by) == importance(event, by);
+        |action: &&Event<P>| action.kind.initiator() == Some(by) && importance(action, by) == importance(event, by);
     let mut actions: Vec<&Event<P>> = ctx.past.actions_before(event.id).take_while(is_recent).filter(alike).collect();
     actions.reverse();
     actions.push(event);
@@ -114,9 +121,11 @@ fn clause<P: Narrate>(ctx: &NarrationContext<'_, P>, group: &[&Event<P>]) -> Opt
         Kind::Paused { .. } => clause("pause #", "is paused", "are paused"),
         Kind::Resumed { .. } => clause("resume #", "resumes", "resume"),
         Kind::Wiped { .. } => clause("empty the disk of #", "loses its data", "lose their data"),
-        Kind::Slowed { times: 0, .. } => clause("let # run at full speed", "runs at full speed", "run at full speed"),
+        Kind::Slowed { ms_per_input: 0, .. } => {
+            clause("let # run at full speed", "runs at full speed", "run at full speed")
+        }
         Kind::Slowed { .. } => clause("slow # down", "becomes slow", "become slow"),
-        Kind::FsyncSet { lies: true, .. } => {
+        Kind::FsyncSet { is_lying: true, .. } => {
             clause("make fsync lie on #", "has a disk that lies", "have disks that lie")
         }
         Kind::FsyncSet { .. } => clause("fix fsync on #", "has a disk that works", "have disks that work"),
@@ -143,8 +152,8 @@ fn clause<P: Narrate>(ctx: &NarrationContext<'_, P>, group: &[&Event<P>]) -> Opt
         }
         Kind::Delayed { sent, .. } => message(ctx, *sent, "hold up", "is held up"),
         Kind::Duplicated { sent, .. } => message(ctx, *sent, "double", "is doubled"),
-        Kind::Dropped { sent, loss: Loss::Picked(_), .. } => message(ctx, *sent, "drop", "is lost"),
-        Kind::Sent { .. } | Kind::Delivered { .. } | Kind::Dropped { .. } | Kind::Waits { .. } => None,
+        Kind::Dropped { sent, reason: DropReason::Injected(_), .. } => message(ctx, *sent, "drop", "is lost"),
+        Kind::Sent { .. } | Kind::Delivered { .. } | Kind::Dropped { .. } | Kind::Queued { .. } => None,
         Kind::TimerFired { .. } | Kind::Noted(_) | Kind::Invoked { .. } | Kind::Completed { .. } => None,
         Kind::Started | Kind::Requested { .. } | Kind::Refused { .. } | Kind::Violated(_) | Kind::Halted(_) => None,
     }
@@ -217,7 +226,7 @@ fn healed<P: Narrate>(ctx: &NarrationContext<'_, P>, group: &[&Event<P>], links:
 }
 
 /// Describes the new quality of one or more links.
-fn describe_quality(change: Option<&Change>, one: bool) -> String {
+fn describe_quality(change: Option<&LinkOverride>, one: bool) -> String {
     let Some(change) = change else { return if one { "works as before" } else { "work as before" }.to_owned() };
     let s = if one { "s" } else { "" };
     let share = |verb: &str, rest: &str, share: Share| format!("{verb}{s}{rest} {}", words::share(share));
@@ -253,8 +262,8 @@ fn cut_off_leader<P: Narrate>(ctx: &NarrationContext<'_, P>, event: &Event<P>) -
 }
 
 /// Joins clauses into a sentence, without capitalizing a process's name.
-fn sentence(names: &Names, by: By, clauses: &[Clause]) -> String {
-    if by == By::Reader {
+fn sentence(names: &Names, by: Initiator, clauses: &[Clause]) -> String {
+    if by == Initiator::Reader {
         let active: Vec<&str> = clauses.iter().map(|clause| clause.active.as_str()).collect();
         return format!("You {}.", join_with_and(&active));
     }

@@ -1,6 +1,6 @@
 //! The causes of an event that only its protocol knows.
 
-use sim::{Event, EventId, EventKind, Loss, ProcessId, Protocol, Time, World};
+use sim::{DropReason, Event, EventId, EventKind, ProcessId, Protocol, Time, World};
 
 use super::context::NarrationContext;
 use crate::op::Outcome;
@@ -77,7 +77,7 @@ impl Causes {
     ) -> Option<Self> {
         let is_undelivered = |event: &&Event<P>| match event.kind {
             EventKind::Dropped { from, to, .. } => from == who || to == who,
-            EventKind::Waits { from, .. } => from == who,
+            EventKind::Queued { from, .. } => from == who,
             _ => false,
         };
         let first = past.events_since(since, event).find(is_undelivered)?;
@@ -101,21 +101,25 @@ pub(crate) fn key_causes_of_timeout<'a, P: ProtocolView>(
                 involved.push(to);
                 None
             }
-            (&EventKind::Dropped { from, to, loss, .. }, _) if involved.contains(&from) || involved.contains(&to) => {
+            (&EventKind::Dropped { from, to, reason: loss, .. }, _)
+                if involved.contains(&from) || involved.contains(&to) =>
+            {
                 let cause = step.cause.and_then(|cause| past.trace.get(cause));
                 match loss {
-                    Loss::CutInFlight | Loss::SentIntoCut => {
+                    DropReason::CutInFlight | DropReason::SentIntoCut => {
                         cause.filter(|_| is_late || ctx.is_cut(event.id, from, to))
                     }
-                    Loss::ReceiverDown => past.active_crash_or_pause(to, if is_late { step.id } else { event.id }),
-                    Loss::Chance | Loss::Picked(_) if from == id.client || to == id.client => {
+                    DropReason::ReceiverDown => {
+                        past.active_crash_or_pause(to, if is_late { step.id } else { event.id })
+                    }
+                    DropReason::Random | DropReason::Injected(_) if from == id.client || to == id.client => {
                         stray_loss = Some(step);
                         None
                     }
                     _ => None,
                 }
             }
-            (EventKind::Waits { from, .. }, Some(to)) if involved.contains(from) => {
+            (EventKind::Queued { from, .. }, Some(to)) if involved.contains(from) => {
                 past.active_pause(to, if is_late { step.id } else { event.id })
             }
             _ => None,

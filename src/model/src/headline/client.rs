@@ -60,7 +60,7 @@ pub fn latest_fault_repair<P: Narrate>(ctx: &NarrationContext<'_, P>, event: &Ev
     let repair = match (&action.kind, action.process) {
         (EventKind::Restarted { .. }, Some(who)) => format!("{} is back", ctx.name(who)),
         (EventKind::Resumed { .. }, Some(who)) => format!("{} runs again", ctx.name(who)),
-        (EventKind::Slowed { times: 0, .. }, Some(who)) => format!("{} is fast again", ctx.name(who)),
+        (EventKind::Slowed { ms_per_input: 0, .. }, Some(who)) => format!("{} is fast again", ctx.name(who)),
         (EventKind::Shaped { change: None, .. }, _) => "The network works as before".to_owned(),
         (EventKind::Healed { .. }, _) if ctx.is_fully_connected(action) => "The network is whole again".to_owned(),
         (EventKind::Healed { .. }, _) => "A link works again".to_owned(),

@@ -1,6 +1,6 @@
 //! Explains the result of a read, in any plain key-value store.
 
-use sim::{Event, EventKind as Kind, Loss};
+use sim::{DropReason, Event, EventKind as Kind};
 
 use super::NarrationContext;
 use super::causes::KeyCauses;
@@ -48,12 +48,12 @@ fn blocking_fault<'a, P: ProtocolView>(
     read: &Event<P>,
 ) -> Option<&'a Event<P>> {
     let fault = |event: &'a Event<P>| match event.kind {
-        Kind::Dropped { loss: Loss::CutInFlight | Loss::SentIntoCut | Loss::ReceiverDown, .. } => {
-            ctx.past.trace.get(event.cause?)
-        }
-        Kind::Dropped { loss: Loss::Chance | Loss::Picked(_), .. } | Kind::Delayed { .. } | Kind::Wiped { .. } => {
-            Some(event)
-        }
+        Kind::Dropped {
+            reason: DropReason::CutInFlight | DropReason::SentIntoCut | DropReason::ReceiverDown, ..
+        } => ctx.past.trace.get(event.cause?),
+        Kind::Dropped { reason: DropReason::Random | DropReason::Injected(_), .. }
+        | Kind::Delayed { .. }
+        | Kind::Wiped { .. } => Some(event),
         _ => None,
     };
     let since =

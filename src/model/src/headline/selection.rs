@@ -1,6 +1,6 @@
 //! Selects the headlines of a branch, and the time at which each appears.
 
-use sim::{By, Event, EventId, EventKind, ProcessId, Span, Time};
+use sim::{Event, EventId, EventKind, Initiator, ProcessId, Span, Time};
 
 use super::{CompletedOp, Headline, Importance, NO_FAILURES_HEADLINE, Narrate, Narration, NarrationContext, action};
 use crate::Outcome;
@@ -45,7 +45,7 @@ impl Headlines {
             let id = EventId(u32::try_from(index).expect("events are numbered by a u32"));
             let event = trace.get(id).expect("the trace is as long as it says");
             if let Some((narration, invariant)) = self.narrate_event(ctx, event) {
-                let is_caused = event.kind.author().is_none() || P::key_causes(ctx, event).is_some();
+                let is_caused = event.kind.initiator().is_none() || P::key_causes(ctx, event).is_some();
                 self.add(event, narration, invariant, is_caused);
             }
         }
@@ -164,5 +164,5 @@ fn replaces<P: Narrate>(event: &Event<P>, importance: Importance, now: &Entry, d
         Importance::Violation => false,
         _ => importance == now.importance && event.at == now.headline.at,
     };
-    had_its_time || importance > now.importance || says_more || event.kind.author() == Some(By::Reader)
+    had_its_time || importance > now.importance || says_more || event.kind.initiator() == Some(Initiator::Reader)
 }

@@ -15,7 +15,7 @@ pub(crate) fn describe_stuck_clients<P: ProtocolView>(
     latest: EventId,
     now: Time,
 ) -> Option<String> {
-    let action = ctx.past.trace.get(latest).filter(|event| event.kind.author().is_some())?;
+    let action = ctx.past.trace.get(latest).filter(|event| event.kind.initiator().is_some())?;
     let next = EventId(u32::try_from(ctx.past.trace.count_until(now)).ok()?);
     let mut stuck = Vec::new();
     for client in ctx.record.clients() {
@@ -45,7 +45,7 @@ fn obstacle<P: ProtocolView>(ctx: &NarrationContext<'_, P>, op: &OpRecord, befor
     events().find_map(|event| match event.kind {
         Kind::Dropped { from, to, .. } if from == server => outage(server, to),
         Kind::Dropped { from, to, .. } if to == server => outage(server, from),
-        Kind::Waits { from, .. } if from == server => outage(server, event.process?),
+        Kind::Queued { from, .. } if from == server => outage(server, event.process?),
         _ => None,
     })
 }

@@ -5,7 +5,7 @@ mod capabilities;
 mod quorums;
 mod state;
 
-use sim::{ClockChange, Event, EventKind as Kind, Loss, MsgOf, NoteOf, ProcessId, TimerOf, World};
+use sim::{ClockChange, DropReason, Event, EventKind as Kind, MsgOf, NoteOf, ProcessId, TimerOf, World};
 
 pub use capabilities::{
     AggregatedTraffic, AutoHiddenNodes, BackgroundFaults, EventTimestamps, FiguresAndScenes, LiveSettings, LogChange,
@@ -63,7 +63,7 @@ pub trait ProtocolView: Describe {
     fn message_display(&self, message: &MsgOf<Self>) -> MessageDisplay {
         MessageDisplay {
             shape: MessageShape::Request,
-            kind: Self::kind(message),
+            kind: Self::message_kind(message),
             epoch: 0,
             label: String::new(),
             fields: Vec::new(),
@@ -154,8 +154,8 @@ pub(crate) fn kind<P: ProtocolView>(event: &Event<P>) -> EventKind {
         Kind::Restarted { .. }
         | Kind::Healed { .. }
         | Kind::Resumed { .. }
-        | Kind::FsyncSet { lies: false, .. }
-        | Kind::Slowed { times: 0, .. }
+        | Kind::FsyncSet { is_lying: false, .. }
+        | Kind::Slowed { ms_per_input: 0, .. }
         | Kind::ClockSet { change: ClockChange::Drift(0), .. }
         | Kind::Shaped { change: None, .. } => EventKind::FaultRepair,
         Kind::Crashed { .. }
@@ -169,13 +169,13 @@ pub(crate) fn kind<P: ProtocolView>(event: &Event<P>) -> EventKind {
         | Kind::Expired { .. }
         | Kind::Delayed { .. }
         | Kind::Duplicated { by: Some(_), .. }
-        | Kind::Dropped { loss: Loss::Picked(_), .. } => EventKind::Fault,
+        | Kind::Dropped { reason: DropReason::Injected(_), .. } => EventKind::Fault,
         Kind::Requested { .. } | Kind::Invoked { .. } | Kind::Completed { .. } => EventKind::ClientOp,
         Kind::Sent { .. }
         | Kind::Delivered { .. }
         | Kind::Dropped { .. }
         | Kind::Duplicated { .. }
-        | Kind::Waits { .. } => EventKind::Message,
+        | Kind::Queued { .. } => EventKind::Message,
         Kind::TimerFired { .. } => EventKind::Timer,
         Kind::Noted(note) => P::note_kind(note),
         Kind::Violated(_) => EventKind::Violation,

@@ -47,7 +47,7 @@ impl AvailabilityTracker {
         Self {
             who_serves_reads: quorums.who_serves_reads(),
             coordinator: quorums.coordinator_quorums(),
-            ..Self::of_cluster(protocol.server_count(), &|a, b| protocol.linked(a, b), quorums.initial_quorum())
+            ..Self::of_cluster(protocol.server_count(), &|a, b| protocol.are_linked(a, b), quorums.initial_quorum())
         }
     }
 
@@ -121,7 +121,7 @@ impl AvailabilityTracker {
             // These change neither who runs nor who reaches whom.
             EventKind::Sent { .. } | EventKind::Delivered { .. } | EventKind::Dropped { .. } => return,
             EventKind::Delayed { .. } | EventKind::Duplicated { .. } | EventKind::Shaped { .. } => return,
-            EventKind::Waits { .. } | EventKind::TimerFired { .. } | EventKind::Expired { .. } => return,
+            EventKind::Queued { .. } | EventKind::TimerFired { .. } | EventKind::Expired { .. } => return,
             EventKind::Slowed { .. } | EventKind::ClockSet { .. } | EventKind::FsyncSet { .. } => return,
             EventKind::Requested { .. } | EventKind::Invoked { .. } | EventKind::Completed { .. } => return,
             EventKind::Refused { .. } | EventKind::Violated(_) | EventKind::Halted(_) => return,
@@ -220,10 +220,12 @@ impl AvailabilityTracker {
     fn follow_disk<P: ProtocolView>(&mut self, event: &Event<P>) {
         let Some(server) = event.process.map(ProcessId::index).filter(|server| *server < self.servers) else { return };
         match (&event.kind, &mut self.durable[server]) {
-            (EventKind::FsyncSet { lies: true, .. }, durable @ None) => *durable = Some(self.quorums[server].clone()),
-            (EventKind::FsyncSet { lies: false, .. }, durable) => *durable = None,
+            (EventKind::FsyncSet { is_lying: true, .. }, durable @ None) => {
+                *durable = Some(self.quorums[server].clone())
+            }
+            (EventKind::FsyncSet { is_lying: false, .. }, durable) => *durable = None,
             (EventKind::Wiped { .. }, Some(durable)) => durable.clone_from(&self.initial_quorum),
-            (EventKind::Crashed { kept: 0, .. }, Some(durable)) => self.quorums[server].clone_from(durable),
+            (EventKind::Crashed { kept_writes: 0, .. }, Some(durable)) => self.quorums[server].clone_from(durable),
             _ => {}
         }
     }

@@ -57,7 +57,7 @@ impl Flights {
             EventKind::Delayed { id, due, .. } => {
                 self.due.insert(id, due);
             }
-            EventKind::Delivered { id, .. } | EventKind::Dropped { id, .. } | EventKind::Waits { id, .. } => {
+            EventKind::Delivered { id, .. } | EventKind::Dropped { id, .. } | EventKind::Queued { id, .. } => {
                 self.end(id, event.id, event.at);
             }
             _ => {}

@@ -10,7 +10,7 @@ mod lane;
 use core::cell::{OnceCell, RefCell};
 
 use litemap::LiteMap;
-use sim::{Action, By, Event, EventId, EventKind, Limit, OpId, ProcessId, Time, Trace};
+use sim::{Action, Event, EventId, EventKind, Initiator, Limit, OpId, ProcessId, Time, Trace};
 
 use self::availability::AvailabilityTracker;
 use self::flights::Flights;
@@ -83,14 +83,14 @@ impl LogRemoval {
 impl Record {
     pub(crate) fn new<P: ProtocolView>(protocol: &P) -> Self {
         let availability = AvailabilityTracker::new(protocol);
-        Self::empty(protocol.server_count(), protocol.population(), P::INVARIANTS.len(), availability)
+        Self::empty(protocol.server_count(), protocol.process_count(), P::INVARIANTS.len(), availability)
     }
 
-    fn empty(servers: u8, population: u8, invariants: usize, availability: AvailabilityTracker) -> Self {
+    fn empty(servers: u8, process_count: u8, invariants: usize, availability: AvailabilityTracker) -> Self {
         Self {
             lanes: vec![Lane::default(); usize::from(servers)],
-            spans: vec![ChunkedVec::default(); usize::from(population - servers)],
-            ops: vec![LiteMap::new(); usize::from(population)],
+            spans: vec![ChunkedVec::default(); usize::from(process_count - servers)],
+            ops: vec![LiteMap::new(); usize::from(process_count)],
             availability,
             violations: vec![None; invariants],
             ..Self::default()
@@ -293,7 +293,7 @@ impl Record {
         let routine = P::DESCRIPTOR.has_frequent_crashes
             && matches!(
                 event.kind,
-                EventKind::Crashed { by: By::Lesson, .. } | EventKind::Restarted { by: By::Lesson }
+                EventKind::Crashed { by: Initiator::Lesson, .. } | EventKind::Restarted { by: Initiator::Lesson }
             );
         if (action && !routine) || matches!(event.kind, EventKind::Violated(_)) {
             self.marks.push(event.id);
@@ -395,5 +395,5 @@ impl Record {
 
 /// Returns whether an event is an external action other than a request or a refused action.
 fn is_external_action<P: ProtocolView>(event: &Event<P>) -> bool {
-    event.kind.author().is_some() && !matches!(event.kind, EventKind::Requested { .. } | EventKind::Refused { .. })
+    event.kind.initiator().is_some() && !matches!(event.kind, EventKind::Requested { .. } | EventKind::Refused { .. })
 }

@@ -55,7 +55,8 @@ pub(crate) fn latency_bounds(latency: Latency) -> (Span, Span) {
 pub fn max_latency(scenario: &Scenario) -> Span {
     let usual = scenario.network.quality;
     let mut longest = Span::ZERO;
-    for quality in core::iter::once(usual).chain(scenario.network.links.iter().map(|link| usual.with(link.2))) {
+    for quality in core::iter::once(usual).chain(scenario.network.links.iter().map(|link| usual.with_override(link.2)))
+    {
         let most = latency_bounds(quality.latency).1;
         longest = longest.max(if quality.reordering == Share(0) { most } else { most + most });
     }

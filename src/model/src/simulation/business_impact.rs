@@ -61,7 +61,7 @@ impl<P: Narrate> Service for Simulation<P> {
     }
 
     fn reaches(&self, from: ProcessId, to: ProcessId) -> bool {
-        self.timeline.protocol().linked(from, to) && !self.timeline.world().is_cut(from, to)
+        self.timeline.protocol().are_linked(from, to) && !self.timeline.world().is_cut(from, to)
     }
 
     fn brief_server(&self, id: ProcessId) -> ServerDisplay {

@@ -1,6 +1,6 @@
 //! Answers "Why?" with the chain of causes that ends in an event.
 
-use sim::{By, Event, EventId, EventKind as Kind, Loss};
+use sim::{DropReason, Event, EventId, EventKind as Kind, Initiator};
 
 use super::Simulation;
 use crate::headline::{Causes, Narrate, key_causes_of_read, key_causes_of_timeout};
@@ -43,7 +43,7 @@ impl<P: Narrate> Simulation<P> {
         let first = causes.iter().flatten().next()?;
         // A lesson fires a timer early only to decide who goes first, so that is not a fault.
         let is_fault = |root: &&Event<P>| {
-            kind(root) == EventKind::Fault && !matches!(root.kind, Kind::Expired { by: By::Lesson, .. })
+            kind(root) == EventKind::Fault && !matches!(root.kind, Kind::Expired { by: Initiator::Lesson, .. })
         };
         causes.push(self.step_by_step(first.id).pop().map(|(root, _)| root).filter(is_fault));
         let (mut chain, mut before) = (vec![(event, None)], event.id);
@@ -100,7 +100,7 @@ impl<P: Narrate> Simulation<P> {
                 Some(event) => {
                     let because = match event.kind {
                         Kind::Delayed { .. } => CauseLink::MessageDelayed,
-                        Kind::Waits { .. } => CauseLink::QueuedAtReceiver,
+                        Kind::Queued { .. } => CauseLink::QueuedAtReceiver,
                         _ => CauseLink::MessageDuplicated,
                     };
                     Causes::intermediate_cause(because, event.id)
@@ -109,7 +109,7 @@ impl<P: Narrate> Simulation<P> {
             },
             (Kind::Sent { .. }, _) => self.sent_because(event.id),
             (Kind::Delayed { sent, .. } | Kind::Duplicated { sent, .. }, _) => self.sent_because(*sent),
-            (Kind::Waits { sent, .. } | Kind::Dropped { sent, loss: Loss::InboxFull, .. }, Some(who)) => {
+            (Kind::Queued { sent, .. } | Kind::Dropped { sent, reason: DropReason::InboxFull, .. }, Some(who)) => {
                 match past.active_pause(who, event.id) {
                     Some(pause) => Causes::root_cause(CauseLink::ProcessPaused, pause.id),
                     None => match past.active_slowdown(who, event.id) {
@@ -118,8 +118,8 @@ impl<P: Narrate> Simulation<P> {
                     },
                 }
             }
-            (Kind::Dropped { loss: Loss::Chance | Loss::Picked(_), .. }, _) => Causes::none(),
-            (Kind::Dropped { loss: Loss::NoLink, sent, .. }, _) => self.sent_because(*sent),
+            (Kind::Dropped { reason: DropReason::Random | DropReason::Injected(_), .. }, _) => Causes::none(),
+            (Kind::Dropped { reason: DropReason::NoLink, sent, .. }, _) => self.sent_because(*sent),
             (Kind::Dropped { .. }, _) => event
                 .cause
                 .map_or_else(Causes::none, |cause| Causes::intermediate_cause(CauseLink::MessageLostDueTo, cause)),
@@ -158,10 +158,12 @@ impl<P: Narrate> Simulation<P> {
 
     /// Returns the link that ends a chain at this event.
     pub(super) fn final_link(event: &Event<P>) -> Option<CauseLink> {
-        match event.kind.author() {
+        match event.kind.initiator() {
             Some(by) => Some(CauseLink::ExternalAction(by)),
             None => match event.kind {
-                Kind::Dropped { loss: Loss::Chance, .. } | Kind::Duplicated { .. } => Some(CauseLink::RandomChance),
+                Kind::Dropped { reason: DropReason::Random, .. } | Kind::Duplicated { .. } => {
+                    Some(CauseLink::RandomChance)
+                }
                 _ => None,
             },
         }

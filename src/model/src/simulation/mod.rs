@@ -95,11 +95,11 @@ impl<P: Narrate> Simulation<P> {
             self.records.push(Record::new(protocol));
             self.headlines.push(RefCell::default());
         }
-        self.records[self.timeline.current()].follow(protocol, self.timeline.trace());
+        self.records[self.timeline.current_branch()].follow(protocol, self.timeline.trace());
     }
 
     fn record(&self) -> &Record {
-        &self.records[self.timeline.current()]
+        &self.records[self.timeline.current_branch()]
     }
 
     fn builder<'a, R: ?Sized>(&'a self, run: &'a R) -> ViewBuilder<'a, R> {
@@ -120,7 +120,7 @@ impl<P: Narrate> Simulation<P> {
     }
 
     fn everyone(&self) -> impl Iterator<Item = ProcessId> + use<P> {
-        (0..self.timeline.protocol().population()).map(ProcessId)
+        (0..self.timeline.protocol().process_count()).map(ProcessId)
     }
 
     fn state(&self, id: ProcessId) -> ServerState<'_, P> {
@@ -129,15 +129,15 @@ impl<P: Narrate> Simulation<P> {
 }
 
 /// Rejects actions that the kernel allows but that make no sense for their target.
-fn refuse(names: &Names, servers: u8, population: u8, action: &Action<Op>) -> Option<Refusal> {
-    let known = |id: &ProcessId| id.0 < population;
+fn refuse(names: &Names, servers: u8, process_count: u8, action: &Action<Op>) -> Option<Refusal> {
+    let known = |id: &ProcessId| id.0 < process_count;
     let process = |target: &Target| if let Target::Process(id) = target { Some(*id).filter(known) } else { None };
     let refused = match action {
-        Action::Crash(target) | Action::Restart(target) | Action::CrashTorn { who: target, .. } => {
+        Action::Crash(target) | Action::Restart(target) | Action::CrashTorn { target, .. } => {
             let client = process(target).filter(|id| id.0 >= servers)?;
             format!("{} is a client: only servers crash", names.of(client))
         }
-        Action::Wipe(target) | Action::SetFsync { who: target, .. } => {
+        Action::Wipe(target) | Action::SetFsync { target, .. } => {
             let client = process(target).filter(|id| id.0 >= servers)?;
             format!("{} is a client: only servers have a disk", names.of(client))
         }
@@ -189,10 +189,10 @@ impl<P: Narrate> SeekableRun for Simulation<P> {
 
     fn act(&mut self, action: Action<Op>) -> Result<(), Refusal> {
         let protocol = self.timeline.protocol();
-        if let Some(refusal) = refuse(&self.names, protocol.server_count(), protocol.population(), &action) {
+        if let Some(refusal) = refuse(&self.names, protocol.server_count(), protocol.process_count(), &action) {
             return Err(refusal);
         }
-        self.timeline.act(action).map_err(|why| Refusal(words::lazy::refusal(&self.names, &why)))?;
+        self.timeline.apply_action(action).map_err(|why| Refusal(words::lazy::refusal(&self.names, &why)))?;
         self.follow();
         Ok(())
     }
@@ -205,18 +205,23 @@ impl<P: Narrate> SeekableRun for Simulation<P> {
                 parent = forks[parent].0;
             }
             let last =
-                self.timeline.trace_of(nth).and_then(|trace| trace.iter().next_back()).map_or(forked_at, |e| e.at);
-            BranchView { name: self.timeline.name(nth).map(str::to_owned), parent, forked_at, last_event_at: last }
+                self.timeline.branch_trace(nth).and_then(|trace| trace.iter().next_back()).map_or(forked_at, |e| e.at);
+            BranchView {
+                name: self.timeline.branch_name(nth).map(str::to_owned),
+                parent,
+                forked_at,
+                last_event_at: last,
+            }
         };
         forks.iter().enumerate().map(view).collect()
     }
 
     fn current_branch(&self) -> usize {
-        self.timeline.current()
+        self.timeline.current_branch()
     }
 
     fn switch_branch(&mut self, branch: usize) {
-        self.timeline.switch(branch);
+        self.timeline.switch_branch(branch);
         self.follow();
     }
 

@@ -109,7 +109,7 @@ impl<P: Narrate> Simulation<P> {
         let (world, protocol) = (self.timeline.world(), self.timeline.protocol());
         let is_impaired = |other| {
             let ways = [(id, other), (other, id)];
-            ways.iter().any(|&(from, to)| world.is_cut(from, to) || world.changed(from, to).is_some())
+            ways.iter().any(|&(from, to)| world.is_cut(from, to) || world.link_override(from, to).is_some())
         };
         protocol.auto_hidden_nodes().is_hidden_while_healthy(id)
             && !protocol.auto_hidden_nodes().has_unanswered_caller(id, &|who| world.process(who))
@@ -119,12 +119,12 @@ impl<P: Narrate> Simulation<P> {
     fn machine_view(&self, id: ProcessId) -> MachineView {
         let world = self.timeline.world();
         MachineView {
-            slowdown_factor: world.slowness(id),
-            fsync_lies: world.lies(id),
-            clock_drift_ppm: world.drift(id),
+            slowdown_factor: world.ms_per_input(id),
+            fsync_lies: world.is_fsync_lying(id),
+            clock_drift_ppm: world.clock_drift_ppm(id),
             // The offset includes both clock jumps and accumulated drift.
-            clock_offset_us: world.wall(id).saturating_sub(i64::try_from(world.now().0).unwrap_or(i64::MAX)),
-            unsynced_writes: u32::try_from(world.unsynced(id).len()).unwrap_or(u32::MAX),
+            clock_offset_us: world.wall_clock_us(id).saturating_sub(i64::try_from(world.now().0).unwrap_or(i64::MAX)),
+            unsynced_writes: u32::try_from(world.unsynced_writes(id).len()).unwrap_or(u32::MAX),
             queued_inputs: u32::try_from(world.inbox(id).count()).unwrap_or(u32::MAX),
         }
     }
@@ -163,7 +163,11 @@ impl<P: Narrate> Simulation<P> {
         let world = self.timeline.world();
         let untouched = world.has_untouched_links();
         let way = |from, to| {
-            if untouched { (false, None) } else { (world.is_cut(from, to), world.changed(from, to).map(Box::new)) }
+            if untouched {
+                (false, None)
+            } else {
+                (world.is_cut(from, to), world.link_override(from, to).map(Box::new))
+            }
         };
         let (mut visible, mut hidden) = (Vec::new(), Vec::new());
         for (nth, &(a, is_a_drawn)) in processes.iter().enumerate() {
@@ -218,10 +222,10 @@ impl<P: Narrate> Simulation<P> {
         let enough =
             trace.between(now - STREAM_RATE_WINDOW, now).nth_back(STREAM_EVENTS).filter(|event| event.at < now);
         let since = enough.map_or(now - STREAM_RATE_WINDOW, |event| event.at);
-        let mut streams = StreamCounter::new(usize::from(self.timeline.protocol().population()));
+        let mut streams = StreamCounter::new(usize::from(self.timeline.protocol().process_count()));
         for event in trace.between(since, now) {
             if let (Some(from), Kind::Sent { to, message, .. }) = (event.process, &event.kind) {
-                streams.count(from, *to, P::kind(message), &|| snapshot(message));
+                streams.count(from, *to, P::message_kind(message), &|| snapshot(message));
             }
         }
         streams.into_rates(now.since(since))
@@ -311,20 +315,20 @@ fn machine_rows(machine: MachineView, is_paused: bool) -> Option<RowGroup> {
 
 /// Counts messages by sender, receiver and kind.
 struct StreamCounter {
-    population: usize,
+    process_count: usize,
     /// The streams of each direction of each link, with counts in place of rates.
     ways: Vec<Vec<StreamView>>,
 }
 
 impl StreamCounter {
-    fn new(population: usize) -> Self {
+    fn new(process_count: usize) -> Self {
         let mut ways = Vec::new();
-        ways.resize_with(population * population, Vec::new);
-        Self { population, ways }
+        ways.resize_with(process_count * process_count, Vec::new);
+        Self { process_count, ways }
     }
 
     fn count(&mut self, from: ProcessId, to: ProcessId, kind: &'static str, display: &dyn Fn() -> MessageDisplay) {
-        let way = &mut self.ways[from.index() * self.population + to.index()];
+        let way = &mut self.ways[from.index() * self.process_count + to.index()];
         // Equal kinds nearly always share a pointer, which is faster to compare.
         match way.iter_mut().find(|other| core::ptr::eq(other.kind, kind) || other.kind == kind) {
             Some(stream) => stream.messages_per_second += 1,

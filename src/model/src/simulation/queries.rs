@@ -19,11 +19,11 @@ use crate::words;
 
 impl<P: Narrate> BranchAndCausalityTools for Simulation<P> {
     fn name_branch(&mut self, branch: usize, name: Option<String>) -> Result<(), Refusal> {
-        self.timeline.set_name(branch, name).map_err(|why| Refusal(words::lazy::refusal(&self.names, &why)))
+        self.timeline.rename_branch(branch, name).map_err(|why| Refusal(words::lazy::refusal(&self.names, &why)))
     }
 
     fn delete_branch(&mut self, branch: usize) -> Result<(), Refusal> {
-        self.timeline.delete(branch).map_err(|why| Refusal(words::lazy::refusal(&self.names, &why)))?;
+        self.timeline.delete_branch(branch).map_err(|why| Refusal(words::lazy::refusal(&self.names, &why)))?;
         self.records.remove(branch);
         self.headlines.remove(branch);
         Ok(())
@@ -32,7 +32,7 @@ impl<P: Narrate> BranchAndCausalityTools for Simulation<P> {
     fn first_difference(&self, a: usize, b: usize) -> Option<BranchDivergence> {
         let past = |nth: usize| {
             let record = self.records.get(nth)?;
-            Some((record, PastEvents { trace: self.timeline.trace_of(nth)?, actions: &record.actions }))
+            Some((record, PastEvents { trace: self.timeline.branch_trace(nth)?, actions: &record.actions }))
         };
         let (of_a, of_b) = (past(a)?, past(b)?);
         let id = self.timeline.first_difference(a, b)?;
@@ -55,11 +55,11 @@ impl<P: Narrate> BranchAndCausalityTools for Simulation<P> {
     }
 
     fn causal_past(&self, id: EventId) -> EventSet {
-        self.timeline.trace().past(id)
+        self.timeline.trace().causal_past(id)
     }
 
     fn causal_future(&self, id: EventId) -> EventSet {
-        self.timeline.trace().future(id)
+        self.timeline.trace().causal_future(id)
     }
 }
 
@@ -111,7 +111,7 @@ impl<P: Narrate> RunQueries for Simulation<P> {
 
     fn paced_headline_at(&self, at: Time, slowdown: u64) -> Option<Headline> {
         let ctx = self.narration_context();
-        let mut headlines = self.headlines[self.timeline.current()].borrow_mut();
+        let mut headlines = self.headlines[self.timeline.current_branch()].borrow_mut();
         headlines.follow(&ctx, slowdown);
         let latest = headlines.at(at.min(self.cursor_time()))?;
         let age = self.cursor_time().since(latest.at);
@@ -145,7 +145,7 @@ impl<P: Narrate> RunQueries for Simulation<P> {
     }
 
     fn charts(&self) -> Vec<Chart> {
-        let (tip, frontier) = (self.timeline.tip(), self.simulated_until());
+        let (tip, frontier) = (self.timeline.frontier_world(), self.simulated_until());
         let names: Vec<&str> = self.servers().map(|id| self.names.of(id)).collect();
         self.timeline
             .protocol()

@@ -110,7 +110,7 @@ impl<P: Narrate> Logs for Simulation<P> {
     }
 
     fn latency(&self, from: ProcessId, to: ProcessId) -> Latency {
-        self.timeline.world().quality(from, to).latency
+        self.timeline.world().link_quality(from, to).latency
     }
 
     /// Finds what a removal took, by comparing the log just before it with the log just after. The trace doesn't say.

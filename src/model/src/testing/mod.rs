@@ -5,7 +5,9 @@ mod outages;
 use core::any::Any;
 use core::ops::Range;
 
-use sim::{Action, By, Chance, Context, Disk, Effect, EffectOf, Network, Process, ProcessId, Protocol, Span, Time};
+use sim::{
+    Action, Context, Disk, Effect, EffectOf, Initiator, KeyedRng, Network, Process, ProcessId, Protocol, Span, Time,
+};
 
 use crate::chunks::{AnyConfig, DetailsPanelChunk, QueryChunk, SimulationChunk};
 use crate::collections::members::Members;
@@ -50,7 +52,7 @@ pub const fn ms(ms: u64) -> Time {
 
 /// Schedules a lesson's action.
 pub fn action_at(time_ms: u64, action: Action<Op>) -> Scheduled {
-    Scheduled { at: ms(time_ms), by: By::Lesson, action }
+    Scheduled { at: ms(time_ms), by: Initiator::Lesson, action }
 }
 
 /// Returns a write to the key `x`.
@@ -126,7 +128,7 @@ pub fn step<P: Process>(
     input: impl FnOnce(&mut P, &mut Context<'_, P>),
 ) -> Vec<EffectOf<P>> {
     let mut effects = Vec::new();
-    input(process, &mut Context::new(id, now, now, Chance::new(1), &mut effects));
+    input(process, &mut Context::new(id, now, now, KeyedRng::new(1), &mut effects));
     effects
 }
 
@@ -176,7 +178,7 @@ pub struct StepEffects<P: Process>(Vec<EffectOf<P>>);
 impl<P: Protocol> Harness<P> {
     /// Boots and starts a process.
     pub fn new(protocol: P, id: u8) -> Self {
-        let (id, disk) = (ProcessId(id), protocol.disk(ProcessId(id)));
+        let (id, disk) = (ProcessId(id), protocol.initial_disk(ProcessId(id)));
         let mut harness = Self { process: protocol.boot(id, &disk), protocol, id, now: Time::ZERO, disk };
         harness.step(Process::start);
         harness

@@ -18,7 +18,7 @@ pub fn random_outages<P>(scenario: &mut Scenario<P>, seed: u64, until_ms: u64) {
         let to = from + rng.in_range(2, longest);
         let who = || Target::from(id);
         let (crash, restart) = ((from, Action::Crash(who())), (to, Action::Restart(who())));
-        let fsync = |lies| Action::SetFsync { who: who(), lies };
+        let fsync = |lies| Action::SetFsync { target: who(), is_lying: lies };
         let next = ProcessId((id.0 + 1) % nodes).into();
         let steps = match rng.in_range(0, 5) {
             0 => vec![crash, restart],
@@ -26,7 +26,7 @@ pub fn random_outages<P>(scenario: &mut Scenario<P>, seed: u64, until_ms: u64) {
             2 => vec![(from / 2, fsync(true)), crash, restart, (to, fsync(false))],
             3 => vec![(from, Action::Pause(who())), (to, Action::Resume(who()))],
             4 => vec![(from, Action::Isolate(who())), (to, Action::HealAll)],
-            _ => vec![(from, Action::Cut { from: who(), to: next, both: false }), (to, Action::HealAll)],
+            _ => vec![(from, Action::Cut { from: who(), to: next, both_ways: false }), (to, Action::HealAll)],
         };
         scenario.script.extend(steps.into_iter().map(|(at, action)| action_at(at, action)));
     }

@@ -3,7 +3,9 @@
 
 mod table;
 
-use sim::{Action, Change, ClockChange, Network, Pick, ProcessId, Quality, Share, Span, Target, Targets};
+use sim::{
+    Action, ClockChange, LinkOverride, LinkQuality, MessageSelector, Network, ProcessId, Share, Span, Target, Targets,
+};
 
 use crate::op::{Admin, AdminKind, Op};
 use crate::scenario::{
@@ -148,8 +150,8 @@ fn check_servers(scenario: &Scenario, ids: &[ProcessId], place: &str) -> Result<
 }
 
 fn check_network(checker: &ActionChecker<'_>, network: &Network) -> Result<(), ValidationError> {
-    let Quality { latency, loss, duplication, reordering } = network.quality;
-    check_change(&Change {
+    let LinkQuality { latency, loss, duplication, reordering } = network.quality;
+    check_change(&LinkOverride {
         latency: Some(latency),
         loss: Some(loss),
         duplication: Some(duplication),
@@ -167,14 +169,14 @@ fn check_network(checker: &ActionChecker<'_>, network: &Network) -> Result<(), V
     Ok(())
 }
 
-fn check_not_empty(change: &Change) -> CheckResult {
+fn check_not_empty(change: &LinkOverride) -> CheckResult {
     check_that(
-        *change != Change::default(),
+        *change != LinkOverride::default(),
         "nothing changes on this link; give a latency, loss, duplication or reordering",
     )
 }
 
-fn check_change(change: &Change) -> Result<(), ValidationError> {
+fn check_change(change: &LinkOverride) -> Result<(), ValidationError> {
     if let Some(latency) = change.latency {
         check_span_range(latency_bounds(latency), LATENCY_MIN).at("latency")?;
     }
@@ -268,8 +270,8 @@ impl ActionChecker<'_> {
             Action::Crash(target)
             | Action::Restart(target)
             | Action::Wipe(target)
-            | Action::SetFsync { who: target, .. } => self.check_server(target),
-            Action::CrashTorn { who, kept } => {
+            | Action::SetFsync { target, .. } => self.check_server(target),
+            Action::CrashTorn { target: who, kept_writes: kept } => {
                 self.check_server(who)?;
                 check_number((*kept).into(), 0, TORN_WRITES_MAX.into())
             }
@@ -281,19 +283,19 @@ impl ActionChecker<'_> {
                 check_change(change).map_err(|error| error.to_string())
             }
             Action::DropMessage(pick) | Action::DuplicateMessage(pick) => self.check_pick(pick),
-            Action::DelayMessage { pick, by } => {
+            Action::DelayMessage { selector: pick, delay: by } => {
                 self.check_pick(pick)?;
                 check_span_range((*by, *by), LATENCY_MIN)
             }
-            Action::Slow { who, times } => {
+            Action::Slow { target: who, ms_per_input: times } => {
                 self.check_target(who)?;
                 check_number((*times).into(), 0, SLOWDOWN_MAX.into())
             }
-            Action::SetClock { who, change } => {
+            Action::SetClock { target: who, change } => {
                 self.check_target(who)?;
                 check_clock(*change)
             }
-            Action::Expire { who, timer } => {
+            Action::Expire { target: who, timer } => {
                 self.check_target(who)?;
                 if (self.vocabulary.has_timer)(timer) {
                     return Ok(());
@@ -316,14 +318,14 @@ impl ActionChecker<'_> {
     fn check_target(&self, target: &Target) -> CheckResult {
         match target {
             Target::Process(id) if self.name(*id).is_none() => {
-                let population = self.scenario.nodes.len() + self.scenario.clients.len();
-                Err(format!("there is no process with the number {}; there are {population}", id.0))
+                let process_count = self.scenario.nodes.len() + self.scenario.clients.len();
+                Err(format!("there is no process with the number {}; there are {process_count}", id.0))
             }
             Target::Role { role, .. } if !self.vocabulary.roles.contains(&role.as_str()) => {
                 let roles = self.vocabulary.roles.join(", ");
                 Err(format!("nobody can play `{}`; the parts are {roles}", truncated(role)))
             }
-            Target::Role { nth, .. } if usize::from(*nth) >= NODES_MAX => {
+            Target::Role { index: nth, .. } if usize::from(*nth) >= NODES_MAX => {
                 Err(format!("there is never a number {nth} of a part; {} is the last", NODES_MAX - 1))
             }
             _ => Ok(()),
@@ -364,8 +366,8 @@ impl ActionChecker<'_> {
         }
     }
 
-    fn check_pick(&self, pick: &Pick) -> CheckResult {
-        let Pick::Fitting { kind, from, to, .. } = pick else { return Ok(()) };
+    fn check_pick(&self, pick: &MessageSelector) -> CheckResult {
+        let MessageSelector::Matching { kind, from, to, .. } = pick else { return Ok(()) };
         let kinds = self.vocabulary.message_kinds;
         if let Some(kind) = kind
             && !kinds.contains(&kind.as_str())

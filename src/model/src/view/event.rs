@@ -1,7 +1,7 @@
 //! Events, their causes and invariants, for display.
 
 use serde::Serialize;
-use sim::{By, EventId, ProcessId, Time};
+use sim::{EventId, Initiator, ProcessId, Time};
 
 /// A rule that must always hold.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
@@ -107,7 +107,7 @@ impl CauseStep {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum CauseLink {
     /// The reader or the lesson did it. Ends the chain.
-    ExternalAction(By),
+    ExternalAction(Initiator),
     /// It happened at random. Ends the chain.
     RandomChance,
     /// The process had received this message.

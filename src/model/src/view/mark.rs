@@ -63,11 +63,11 @@ impl MarkKind {
             EventKind::Wiped { .. } => Self::Wipe,
             EventKind::Cut { .. } => Self::Cut,
             EventKind::Healed { .. } => Self::Heal,
-            EventKind::FsyncSet { lies: true, .. } => Self::FsyncLies,
-            EventKind::FsyncSet { lies: false, .. } => Self::FsyncWorks,
+            EventKind::FsyncSet { is_lying: true, .. } => Self::FsyncLies,
+            EventKind::FsyncSet { is_lying: false, .. } => Self::FsyncWorks,
             EventKind::Paused { .. } => Self::Pause,
             EventKind::Resumed { .. } => Self::Resume,
-            EventKind::Slowed { times: 0, .. } => Self::FullSpeed,
+            EventKind::Slowed { ms_per_input: 0, .. } => Self::FullSpeed,
             EventKind::Slowed { .. } => Self::Slowdown,
             EventKind::ClockSet { .. } => Self::ClockChange,
             EventKind::Expired { .. } => Self::Timeout,
@@ -80,7 +80,7 @@ impl MarkKind {
             EventKind::Started
             | EventKind::Sent { .. }
             | EventKind::Delivered { .. }
-            | EventKind::Waits { .. }
+            | EventKind::Queued { .. }
             | EventKind::TimerFired { .. }
             | EventKind::Noted(_)
             | EventKind::Requested { .. }

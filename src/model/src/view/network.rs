@@ -1,7 +1,7 @@
 //! The network at one moment: links, cuts, and messages that are in flight or lost.
 
 use serde::Serialize;
-use sim::{By, Change, EventId, MsgId, ProcessId, Span, Time};
+use sim::{EventId, Initiator, LinkOverride, MsgId, ProcessId, Span, Time};
 
 use super::Row;
 
@@ -23,10 +23,10 @@ pub struct LinkView {
     pub b_to_a_cut: bool,
     /// The quality from `a` to `b`, if it has changed since the start.
     #[serde(rename = "ab_shape")]
-    pub a_to_b_override: Option<Box<Change>>,
+    pub a_to_b_override: Option<Box<LinkOverride>>,
     /// The same for the way back.
     #[serde(rename = "ba_shape")]
-    pub b_to_a_override: Option<Box<Change>>,
+    pub b_to_a_override: Option<Box<LinkOverride>>,
 }
 
 impl LinkView {
@@ -127,7 +127,7 @@ pub struct CutView {
     /// The time of the cut.
     pub since: Time,
     #[serde(rename = "by")]
-    pub author: By,
+    pub author: Initiator,
     /// The sides. A cut of one link has its two ends as sides.
     pub sides: Vec<Vec<ProcessId>>,
     /// Its links that are not healed yet, as (sender, receiver).

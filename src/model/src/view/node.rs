@@ -162,7 +162,7 @@ pub struct PeerView {
 /// The state of a machine, including the faults that a reader can inject.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]
 pub struct MachineView {
-    /// The time it takes per input, in units of [`sim::world::WORK`]; 0 for none.
+    /// The time it takes per input, in units of [`sim::world::SLOWDOWN_UNIT`]; 0 for none.
     #[serde(rename = "slow")]
     pub slowdown_factor: u16,
     #[serde(rename = "lies")]

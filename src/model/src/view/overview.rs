@@ -1,6 +1,6 @@
 //! A whole run so far, as the timeline draws it.
 
-use sim::{By, EventId, Limit, ProcessId, Time};
+use sim::{EventId, Initiator, Limit, ProcessId, Time};
 
 use super::{MembershipView, Role, Status, TimelineMark, Verdict};
 use crate::collections::chunked::ChunkedVec;
@@ -40,7 +40,7 @@ pub struct CutSpan {
     pub from: Time,
     /// The time it was fully healed; `None` while any of its links is still cut.
     pub to: Option<Time>,
-    pub author: By,
+    pub author: Initiator,
     pub sides: Vec<Vec<ProcessId>>,
 }
 

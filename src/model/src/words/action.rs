@@ -1,6 +1,6 @@
 //! Describes actions, and the reasons for refusing them.
 
-use sim::{Action, Change, ClockChange, Pick, ProcessId, Refused, Target};
+use sim::{Action, ActionError, ClockChange, LinkOverride, MessageSelector, ProcessId, Target};
 
 use super::format::{count_with_noun, distance, drift, join_with_and, latency, share, work};
 use super::names::{Names, target_name};
@@ -14,11 +14,11 @@ pub fn describe_action(names: &Names, action: &Action<Op>) -> String {
         Action::Partition { groups } => format!("cut {}", sides(names, groups)),
         Action::PartitionOneWay { groups } => format!("cut {}, one way only", sides(names, groups)),
         Action::Isolate(target) => format!("isolate {}", name(target)),
-        Action::Cut { from, to, both } => format!("cut {}", between(names, from, to, *both)),
-        Action::Heal { from, to, both } => format!("heal {}", between(names, from, to, *both)),
+        Action::Cut { from, to, both_ways: both } => format!("cut {}", between(names, from, to, *both)),
+        Action::Heal { from, to, both_ways: both } => format!("heal {}", between(names, from, to, *both)),
         Action::HealAll => "heal all links".to_owned(),
         Action::Crash(target) => format!("crash {}", name(target)),
-        Action::CrashTorn { who, kept } => {
+        Action::CrashTorn { target: who, kept_writes: kept } => {
             format!(
                 "crash {} in the middle of writing, after {}",
                 name(who),
@@ -27,16 +27,18 @@ pub fn describe_action(names: &Names, action: &Action<Op>) -> String {
         }
         Action::Restart(target) => format!("restart {}", name(target)),
         Action::Wipe(target) => format!("empty {}'s disk", name(target)),
-        Action::SetFsync { who, lies: true } => format!("make {}'s fsync lie", name(who)),
-        Action::SetFsync { who, lies: false } => format!("make {}'s fsync work again", name(who)),
+        Action::SetFsync { target: who, is_lying: true } => format!("make {}'s fsync lie", name(who)),
+        Action::SetFsync { target: who, is_lying: false } => format!("make {}'s fsync work again", name(who)),
         Action::Pause(target) => format!("pause {}", name(target)),
         Action::Resume(target) => format!("resume {}", name(target)),
-        Action::Slow { who, times: 0 } => format!("make {} as fast as at first", name(who)),
-        Action::Slow { who, times } => format!("make {} slow, {} for each input", name(who), work(*times)),
-        Action::SetClock { who, change } => set_clock(&name(who), *change),
-        Action::Expire { who, timer } => format!("let {}'s {timer} timer run out before its time", name(who)),
+        Action::Slow { target: who, ms_per_input: 0 } => format!("make {} as fast as at first", name(who)),
+        Action::Slow { target: who, ms_per_input: times } => {
+            format!("make {} slow, {} for each input", name(who), work(*times))
+        }
+        Action::SetClock { target: who, change } => set_clock(&name(who), *change),
+        Action::Expire { target: who, timer } => format!("let {}'s {timer} timer run out before its time", name(who)),
         Action::Request { to, op } => format!("ask {} to {}", name(to), describe_op(names, op)),
-        Action::Shape { from, to, both, change: to_what } => {
+        Action::Shape { from, to, both_ways: both, change: to_what } => {
             let ends = shaped(names, from.as_ref(), to.as_ref(), *both);
             match to_what {
                 Some(to_what) => format!("change {ends}: {}", change(to_what)),
@@ -44,7 +46,7 @@ pub fn describe_action(names: &Names, action: &Action<Op>) -> String {
             }
         }
         Action::DropMessage(pick) => format!("drop {}", picked(names, pick)),
-        Action::DelayMessage { pick, by } => format!("hold up {} by {by}", picked(names, pick)),
+        Action::DelayMessage { selector: pick, delay: by } => format!("hold up {} by {by}", picked(names, pick)),
         Action::DuplicateMessage(pick) => format!("double {}", picked(names, pick)),
     }
 }
@@ -92,10 +94,10 @@ fn set_clock(whose: &str, change: ClockChange) -> String {
 }
 
 /// Describes a picked message: `the second heartbeat from A to the leader`.
-fn picked(names: &Names, pick: &Pick) -> String {
+fn picked(names: &Names, pick: &MessageSelector) -> String {
     let (kind, from, to, nth) = match pick {
-        Pick::Id(id) => return format!("message {}", id.0),
-        Pick::Fitting { kind, from, to, nth } => (kind, from, to, nth),
+        MessageSelector::Id(id) => return format!("message {}", id.0),
+        MessageSelector::Matching { kind, from, to, index: nth } => (kind, from, to, nth),
     };
     let mut words = match nth {
         0 => "the first ".to_owned(),
@@ -140,7 +142,7 @@ pub(super) fn one_way(names: &Names, sides: &[Vec<ProcessId>]) -> String {
 }
 
 /// Describes a change in link quality: `latency 50 ms to 100 ms, 5 % lost`.
-pub(super) fn change(change: &Change) -> String {
+pub(super) fn change(change: &LinkOverride) -> String {
     let mut parts: Vec<String> = Vec::new();
     parts.extend(change.latency.map(latency));
     parts.extend(change.loss.map(|lost| format!("{} lost", share(lost))));
@@ -150,47 +152,54 @@ pub(super) fn change(change: &Change) -> String {
 }
 
 /// Returns the reason for refusing an action, as a clause.
-pub fn refusal_reason(names: &Names, why: &Refused) -> String {
+pub fn refusal_reason(names: &Names, why: &ActionError) -> String {
     match why {
-        Refused::NoSuchProcess(id) => format!("there is no process with the number {}", id.0),
-        Refused::NobodyPlays { role, nth: 0 } => format!("there is no {role} at this moment"),
-        Refused::NobodyPlays { role, nth } => format!("there are no more than {nth} of {role} at this moment"),
-        Refused::Down(id) => format!("{} is down", names.of(*id)),
-        Refused::Up(id) => format!("{} is running", names.of(*id)),
-        Refused::NoLink(a, b) => format!("there is no link between {} and {}", names.of(*a), names.of(*b)),
-        Refused::NothingToCut => "there is no working link to cut there".to_owned(),
-        Refused::NothingToHeal => "nothing of that is cut".to_owned(),
-        Refused::TooFewSides => "a partition needs two sides with somebody on them".to_owned(),
-        Refused::OnTwoSides(id) => format!("{} can't stand on two sides at once", names.of(*id)),
-        Refused::Paused(id) => format!("{} is paused already", names.of(*id)),
-        Refused::NotPaused(id) => format!("{} is not paused", names.of(*id)),
-        Refused::AsItIs(id) => format!("that is so already at {}", names.of(*id)),
-        Refused::TooMuchDrift(_) => {
-            format!("a clock can gain or lose at most {} a second", distance(i64::from(sim::world::DRIFT_MAX)))
+        ActionError::NoSuchProcess(id) => format!("there is no process with the number {}", id.0),
+        ActionError::NoProcessWithRole { role, index: 0 } => format!("there is no {role} at this moment"),
+        ActionError::NoProcessWithRole { role, index: nth } => {
+            format!("there are no more than {nth} of {role} at this moment")
         }
-        Refused::TooFarAStep(_) => format!("a clock can jump by at most {}", distance(sim::world::STEP_MAX)),
-        Refused::NoSuchMessage(_) => "that message is not on its way any more".to_owned(),
-        Refused::NoMessageFits { nth: 0 } => "no such message is on its way".to_owned(),
-        Refused::NoMessageFits { nth } => {
+        ActionError::ProcessDown(id) => format!("{} is down", names.of(*id)),
+        ActionError::ProcessRunning(id) => format!("{} is running", names.of(*id)),
+        ActionError::NoLink(a, b) => format!("there is no link between {} and {}", names.of(*a), names.of(*b)),
+        ActionError::NothingToCut => "there is no working link to cut there".to_owned(),
+        ActionError::NothingToHeal => "nothing of that is cut".to_owned(),
+        ActionError::TooFewSides => "a partition needs two sides with somebody on them".to_owned(),
+        ActionError::OverlappingSides(id) => format!("{} can't stand on two sides at once", names.of(*id)),
+        ActionError::AlreadyPaused(id) => format!("{} is paused already", names.of(*id)),
+        ActionError::NotPaused(id) => format!("{} is not paused", names.of(*id)),
+        ActionError::NoChange(id) => format!("that is so already at {}", names.of(*id)),
+        ActionError::ClockDriftTooLarge(_) => {
+            format!(
+                "a clock can gain or lose at most {} a second",
+                distance(i64::from(sim::world::CLOCK_DRIFT_MAX_PPM))
+            )
+        }
+        ActionError::ClockStepTooLarge(_) => {
+            format!("a clock can jump by at most {}", distance(sim::world::CLOCK_STEP_MAX_US))
+        }
+        ActionError::NoSuchMessage(_) => "that message is not on its way any more".to_owned(),
+        ActionError::NoMatchingMessage { index: 0 } => "no such message is on its way".to_owned(),
+        ActionError::NoMatchingMessage { index: nth } => {
             format!("{} on the way, not more", count_with_noun(u64::from(*nth), "such message"))
         }
-        Refused::NoSuchTimer(word) => format!("there is no timer called {word}"),
-        Refused::TimerNotSet { who, timer } => format!("{} has not set its {timer} timer", names.of(*who)),
-        Refused::NothingToShape => "there is no link there".to_owned(),
-        Refused::ImpossibleQuality => "a latency goes from less to more, and a share is at most 100 %".to_owned(),
-        Refused::Ended => "the run has ended. Go back in time, or start again".to_owned(),
-        Refused::Halted(limit) => limit.to_string(),
-        Refused::NoSuchBranch => "there is no such branch".to_owned(),
-        Refused::OriginalBranch => "the original run can't be deleted".to_owned(),
-        Refused::BranchInView => "this branch is looked at: look at another first".to_owned(),
-        Refused::NameTooLong => format!("a name has at most {} letters", sim::timeline::BRANCH_NAME_MAX),
-        Refused::TooManyBranches => {
+        ActionError::NoSuchTimer(word) => format!("there is no timer called {word}"),
+        ActionError::TimerNotSet { process: who, timer } => format!("{} has not set its {timer} timer", names.of(*who)),
+        ActionError::NothingToShape => "there is no link there".to_owned(),
+        ActionError::InvalidLinkQuality => "a latency goes from less to more, and a share is at most 100 %".to_owned(),
+        ActionError::RunEnded => "the run has ended. Go back in time, or start again".to_owned(),
+        ActionError::Halted(limit) => limit.to_string(),
+        ActionError::NoSuchBranch => "there is no such branch".to_owned(),
+        ActionError::CannotDeleteOriginalBranch => "the original run can't be deleted".to_owned(),
+        ActionError::CannotDeleteCurrentBranch => "this branch is looked at: look at another first".to_owned(),
+        ActionError::BranchNameTooLong => format!("a name has at most {} letters", sim::timeline::BRANCH_NAME_MAX),
+        ActionError::TooManyBranches => {
             format!("there are {} branches already: delete one", sim::timeline::BRANCHES_MAX)
         }
     }
 }
 
 /// Describes a refusal to the person who acted: `This can't be done: A is down`.
-pub fn refusal_sentence(names: &Names, why: &Refused) -> String {
+pub fn refusal_sentence(names: &Names, why: &ActionError) -> String {
     format!("This can't be done: {}", refusal_reason(names, why))
 }

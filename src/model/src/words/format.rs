@@ -66,7 +66,7 @@ pub(super) fn latency(latency: Latency) -> String {
 
 /// Returns the time per input of a process with this slowdown.
 pub(crate) fn work(times: u16) -> Span {
-    Span(sim::world::WORK.0.saturating_mul(u64::from(times)))
+    Span(sim::world::SLOWDOWN_UNIT.0.saturating_mul(u64::from(times)))
 }
 
 /// Formats a clock offset: `500 ms ahead`.

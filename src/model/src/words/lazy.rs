@@ -4,7 +4,7 @@
 #[cfg(split)]
 use core::any::Any;
 
-use sim::{Event, OpId, Refused, ViolationOf};
+use sim::{ActionError, Event, OpId, ViolationOf};
 
 use super::{Describe, Names};
 use crate::op::Op;
@@ -75,7 +75,7 @@ pub(crate) fn violation<P: Describe>(names: &Names, violation: &ViolationOf<P>) 
 }
 
 /// Describes a refusal to the person who acted.
-pub(crate) fn refusal(names: &Names, why: &Refused) -> String {
+pub(crate) fn refusal(names: &Names, why: &ActionError) -> String {
     #[cfg(split)]
     return REFUSAL.get().map_or_else(|| "This can't be done.".to_owned(), |refusal| refusal(names, why));
     #[cfg(not(split))]

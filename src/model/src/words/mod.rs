@@ -14,7 +14,9 @@ mod quote;
 #[cfg(test)]
 mod tests;
 
-use sim::{By, ClockChange, Event, EventId, EventKind, Loss, Monitor, OpId, ProcessId, Span, TimerOf, Trace};
+use sim::{
+    ClockChange, DropReason, Event, EventId, EventKind, Initiator, Monitor, OpId, ProcessId, Span, TimerOf, Trace,
+};
 
 use self::format::distance;
 use self::op::{completed, describe_task_outcome, invoked};
@@ -54,7 +56,7 @@ pub trait Describe: System<Monitor: Monitor<Self::Process, Violation: InvariantV
 
     /// Describes a message: `RequestVote for term 3`.
     fn describe_message(_names: &Names, message: &sim::MsgOf<Self>) -> String {
-        Self::kind(message).to_owned()
+        Self::message_kind(message).to_owned()
     }
 
     /// Describes a timer that has fired after running for `after`.
@@ -92,8 +94,8 @@ pub fn describe_event<'a, P: Describe>(
     let sent_message = |sent: EventId| SentMessage::find(names, trace, sent);
     match &event.kind {
         EventKind::Started => format!("{me} starts"),
-        EventKind::Crashed { by, kept: 0 } => format!("{} {me}", acts(*by, "crash")),
-        EventKind::Crashed { by, kept } => {
+        EventKind::Crashed { by, kept_writes: 0 } => format!("{} {me}", acts(*by, "crash")),
+        EventKind::Crashed { by, kept_writes: kept } => {
             let (crashes, writes) = (acts(*by, "crash"), count_with_noun(u64::from(*kept), "write"));
             format!("{crashes} {me} in the middle of writing: {writes} without fsync reached its disk")
         }
@@ -101,7 +103,7 @@ pub fn describe_event<'a, P: Describe>(
         EventKind::Cut { by, sides, links } => cut(names, *by, sides, links),
         EventKind::Healed { by, links } => healed(names, *by, links),
         EventKind::Requested { by, op } => format!("{} {me} to {}", acts(*by, "ask"), task::<P>(names, op)),
-        EventKind::Refused { by, action, why } => {
+        EventKind::Refused { by, action, error: why } => {
             format!("{} {}: {}", acts(*by, "can't"), describe_action(names, action), refusal_reason(names, why))
         }
         EventKind::Sent { to, message, .. } => {
@@ -110,17 +112,17 @@ pub fn describe_event<'a, P: Describe>(
         EventKind::Delivered { from, sent, .. } => {
             format!("{me} receives {} from {}", sent_message(*sent).what, names.of(*from))
         }
-        EventKind::Dropped { from, to, sent, loss, .. } => {
+        EventKind::Dropped { from, to, sent, reason: loss, .. } => {
             let (what, from, to) = (sent_message(*sent).what, names.of(*from), names.of(*to));
             match loss {
-                Loss::CutInFlight | Loss::SentIntoCut => {
+                DropReason::CutInFlight | DropReason::SentIntoCut => {
                     format!("The link from {from} to {to} loses {what}: cut by {}", cut_author(trace, event))
                 }
-                Loss::ReceiverDown => format!("{what} from {from} is lost: {to} is down"),
-                Loss::Chance => format!("The link from {from} to {to} loses {what} by chance"),
-                Loss::Picked(by) => format!("{} {what} from {from} to {to}", acts(*by, "drop")),
-                Loss::NoLink => format!("{what} from {from} is lost: there is no link to {to}"),
-                Loss::InboxFull => format!("{what} from {from} is lost: too much waits at {to} already"),
+                DropReason::ReceiverDown => format!("{what} from {from} is lost: {to} is down"),
+                DropReason::Random => format!("The link from {from} to {to} loses {what} by chance"),
+                DropReason::Injected(by) => format!("{} {what} from {from} to {to}", acts(*by, "drop")),
+                DropReason::NoLink => format!("{what} from {from} is lost: there is no link to {to}"),
+                DropReason::InboxFull => format!("{what} from {from} is lost: too much waits at {to} already"),
             }
         }
         EventKind::TimerFired { timer, set_at } => {
@@ -147,14 +149,14 @@ pub fn describe_event<'a, P: Describe>(
             )
         }
         EventKind::Wiped { by } => format!("{} {me}'s disk", acts(*by, "empty")),
-        EventKind::FsyncSet { by, lies: true } => {
+        EventKind::FsyncSet { by, is_lying: true } => {
             format!("{} {me}'s fsync lie: it does nothing and says that it did", acts(*by, "make"))
         }
-        EventKind::FsyncSet { by, lies: false } => format!("{} {me}'s fsync work again", acts(*by, "make")),
+        EventKind::FsyncSet { by, is_lying: false } => format!("{} {me}'s fsync work again", acts(*by, "make")),
         EventKind::Paused { by } => format!("{} {me}", acts(*by, "pause")),
         EventKind::Resumed { by } => format!("{} {me}", acts(*by, "resume")),
-        EventKind::Slowed { by, times: 0 } => format!("{} {me} as fast as at first", acts(*by, "make")),
-        EventKind::Slowed { by, times } => {
+        EventKind::Slowed { by, ms_per_input: 0 } => format!("{} {me} as fast as at first", acts(*by, "make")),
+        EventKind::Slowed { by, ms_per_input: times } => {
             format!("{} {me} slow: each input takes it {}", acts(*by, "make"), work(*times))
         }
         EventKind::ClockSet { by, change } => clock_set(me, *by, *change),
@@ -178,7 +180,7 @@ pub fn describe_event<'a, P: Describe>(
             let SentMessage { what, from, to } = sent_message(*sent);
             format!("The link from {} to {} doubles {what} by chance", names.of(from), names.of(to))
         }
-        EventKind::Waits { from, sent, .. } => {
+        EventKind::Queued { from, sent, .. } => {
             let why = if past.active_pause(who, event.id).is_some() { "paused" } else { "busy" };
             format!("{}'s {} waits at {me}: it is {why}", names.of(*from), sent_message(*sent).what)
         }
@@ -187,21 +189,21 @@ pub fn describe_event<'a, P: Describe>(
 }
 
 /// Begins a sentence with an author and a verb that agrees with it: `You crash`, `The lesson crashes`.
-fn acts(by: By, verb: &str) -> String {
+fn acts(by: Initiator, verb: &str) -> String {
     match (by, verb) {
-        (By::Reader, _) => ["You ", verb].concat(),
-        (By::Lesson, "can't") => "The lesson can't".to_owned(),
-        (By::Lesson, "crash") => "The lesson crashes".to_owned(),
-        (By::Lesson, "empty") => "The lesson empties".to_owned(),
-        (By::Lesson, _) => ["The lesson ", verb, "s"].concat(),
+        (Initiator::Reader, _) => ["You ", verb].concat(),
+        (Initiator::Lesson, "can't") => "The lesson can't".to_owned(),
+        (Initiator::Lesson, "crash") => "The lesson crashes".to_owned(),
+        (Initiator::Lesson, "empty") => "The lesson empties".to_owned(),
+        (Initiator::Lesson, _) => ["The lesson ", verb, "s"].concat(),
     }
 }
 
 /// Names an author within a sentence.
-fn by_name(by: By) -> &'static str {
+fn by_name(by: Initiator) -> &'static str {
     match by {
-        By::Lesson => "the lesson",
-        By::Reader => "you",
+        Initiator::Lesson => "the lesson",
+        Initiator::Reader => "you",
     }
 }
 
@@ -209,7 +211,7 @@ fn by_name(by: By) -> &'static str {
 fn cut_author<P: Describe>(trace: &Trace<P>, dropped: &Event<P>) -> &'static str {
     match dropped.cause.and_then(|cause| trace.get(cause)).map(|cause| &cause.kind) {
         Some(EventKind::Cut { by, .. }) => by_name(*by),
-        _ => by_name(By::Lesson),
+        _ => by_name(Initiator::Lesson),
     }
 }
 
@@ -236,7 +238,7 @@ impl SentMessage {
     }
 }
 
-fn cut(names: &Names, by: By, sides: &[Vec<ProcessId>], links: &[(ProcessId, ProcessId)]) -> String {
+fn cut(names: &Names, by: Initiator, sides: &[Vec<ProcessId>], links: &[(ProcessId, ProcessId)]) -> String {
     let cuts = acts(by, "cut");
     // A one-way cut contains no link in both directions.
     let one_way = links.first().is_some_and(|_| !links.iter().any(|&(a, b)| links.contains(&(b, a))));
@@ -256,7 +258,7 @@ fn cut(names: &Names, by: By, sides: &[Vec<ProcessId>], links: &[(ProcessId, Pro
     }
 }
 
-fn healed(names: &Names, by: By, links: &[(ProcessId, ProcessId)]) -> String {
+fn healed(names: &Names, by: Initiator, links: &[(ProcessId, ProcessId)]) -> String {
     let heals = acts(by, "heal");
     match *links {
         [(a, b)] => format!("{heals} the link from {} to {}", names.of(a), names.of(b)),
@@ -267,7 +269,7 @@ fn healed(names: &Names, by: By, links: &[(ProcessId, ProcessId)]) -> String {
     }
 }
 
-fn clock_set(me: &str, by: By, change: ClockChange) -> String {
+fn clock_set(me: &str, by: Initiator, change: ClockChange) -> String {
     let (sets, makes) = (acts(by, "set"), acts(by, "make"));
     match change {
         ClockChange::Step(us) if us < 0 => format!("{sets} {me}'s clock back by {}", distance(us)),

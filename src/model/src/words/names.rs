@@ -50,9 +50,9 @@ impl Names {
 pub(crate) fn target_name(names: &Names, target: &Target) -> String {
     match target {
         Target::Process(id) => names.of(*id).to_owned(),
-        Target::Role { role, nth: 0 } if ["leader", "primary", "monitor"].contains(&role.as_str()) => {
+        Target::Role { role, index: 0 } if ["leader", "primary", "monitor"].contains(&role.as_str()) => {
             format!("the {role}")
         }
-        Target::Role { role, nth } => format!("{role} {}", u32::from(*nth) + 1),
+        Target::Role { role, index: nth } => format!("{role} {}", u32::from(*nth) + 1),
     }
 }

@@ -69,12 +69,13 @@ fn every_operation_and_outcome_is_described() {
 
 #[test]
 fn every_action_is_described() {
-    use sim::{Action, Change, MsgId, Pick, Target};
+    use sim::{Action, LinkOverride, MessageSelector, MsgId, Target};
     let b = || Target::Process(ProcessId(1));
-    let leader = || Target::Role { role: "leader".into(), nth: 0 };
-    let fitting = |nth| Pick::Fitting { kind: Some("vote".into()), from: Some(b()), to: Some(leader()), nth };
-    let sides = || vec![vec![b()], vec![leader(), Target::Role { role: "follower".into(), nth: 2 }]];
-    let change = Change {
+    let leader = || Target::Role { role: "leader".into(), index: 0 };
+    let fitting =
+        |nth| MessageSelector::Matching { kind: Some("vote".into()), from: Some(b()), to: Some(leader()), index: nth };
+    let sides = || vec![vec![b()], vec![leader(), Target::Role { role: "follower".into(), index: 2 }]];
+    let change = LinkOverride {
         latency: Some(Latency::LongTail { usual: Span::from_millis(5), most: Span::from_millis(50) }),
         loss: Some(Share(50_000)),
         duplication: Some(Share(2_500)),
@@ -84,35 +85,35 @@ fn every_action_is_described() {
         Action::Partition { groups: sides() },
         Action::PartitionOneWay { groups: sides() },
         Action::Isolate(b()),
-        Action::Cut { from: b(), to: leader(), both: true },
-        Action::Heal { from: b(), to: leader(), both: false },
+        Action::Cut { from: b(), to: leader(), both_ways: true },
+        Action::Heal { from: b(), to: leader(), both_ways: false },
         Action::HealAll,
         Action::Crash(b()),
-        Action::CrashTorn { who: b(), kept: 1 },
+        Action::CrashTorn { target: b(), kept_writes: 1 },
         Action::Restart(b()),
         Action::Wipe(b()),
-        Action::SetFsync { who: b(), lies: true },
-        Action::SetFsync { who: b(), lies: false },
+        Action::SetFsync { target: b(), is_lying: true },
+        Action::SetFsync { target: b(), is_lying: false },
         Action::Pause(b()),
         Action::Resume(b()),
-        Action::Slow { who: b(), times: 0 },
-        Action::Slow { who: b(), times: 5 },
-        Action::SetClock { who: b(), change: ClockChange::Step(-1_500) },
-        Action::SetClock { who: b(), change: ClockChange::Step(1_500) },
-        Action::SetClock { who: b(), change: ClockChange::Drift(0) },
-        Action::SetClock { who: b(), change: ClockChange::Drift(-20) },
-        Action::Expire { who: b(), timer: "election".into() },
-        Action::DropMessage(Pick::Id(MsgId(7))),
-        Action::DelayMessage { pick: fitting(0), by: Span::from_millis(5) },
+        Action::Slow { target: b(), ms_per_input: 0 },
+        Action::Slow { target: b(), ms_per_input: 5 },
+        Action::SetClock { target: b(), change: ClockChange::Step(-1_500) },
+        Action::SetClock { target: b(), change: ClockChange::Step(1_500) },
+        Action::SetClock { target: b(), change: ClockChange::Drift(0) },
+        Action::SetClock { target: b(), change: ClockChange::Drift(-20) },
+        Action::Expire { target: b(), timer: "election".into() },
+        Action::DropMessage(MessageSelector::Id(MsgId(7))),
+        Action::DelayMessage { selector: fitting(0), delay: Span::from_millis(5) },
         Action::DuplicateMessage(fitting(4)),
     ];
     for (from, to) in [(None, None), (Some(b()), None), (None, Some(b())), (Some(b()), Some(leader()))] {
         for both in [false, true] {
             let (from, to) = (from.clone(), to.clone());
-            actions.push(Action::Shape { from, to, both, change: Some(change) });
+            actions.push(Action::Shape { from, to, both_ways: both, change: Some(change) });
         }
     }
-    actions.push(Action::Shape { from: None, to: None, both: false, change: None });
+    actions.push(Action::Shape { from: None, to: None, both_ways: false, change: None });
     actions.extend(ops().into_iter().map(|op| Action::Request { to: b(), op }));
     for action in &actions {
         assert_well_formed_event_text(&describe_action(&names(), action));
@@ -121,45 +122,45 @@ fn every_action_is_described() {
         action::change(&change),
         "latency 5 ms with a long tail up to 50 ms, 5 % lost, 0.25 % doubled, 0.0001 % held back"
     );
-    assert_well_formed_event_text(&action::change(&Change::default()));
+    assert_well_formed_event_text(&action::change(&LinkOverride::default()));
 }
 
 #[test]
 fn every_refusal_is_described() {
-    use sim::{MsgId, Refused};
+    use sim::{ActionError, MsgId};
     let b = ProcessId(1);
     for why in [
-        Refused::NoSuchProcess(ProcessId(9)),
-        Refused::NobodyPlays { role: "leader".into(), nth: 0 },
-        Refused::NobodyPlays { role: "leader".into(), nth: 1 },
-        Refused::Down(b),
-        Refused::Up(b),
-        Refused::NoLink(b, ProcessId(3)),
-        Refused::NothingToCut,
-        Refused::NothingToHeal,
-        Refused::TooFewSides,
-        Refused::OnTwoSides(b),
-        Refused::Paused(b),
-        Refused::NotPaused(b),
-        Refused::AsItIs(b),
-        Refused::TooMuchDrift(600_000),
-        Refused::TooFarAStep(i64::MAX),
-        Refused::NoSuchMessage(MsgId(3)),
-        Refused::NoMessageFits { nth: 0 },
-        Refused::NoMessageFits { nth: 2 },
-        Refused::NoSuchTimer("egg".into()),
-        Refused::TimerNotSet { who: b, timer: "election".into() },
-        Refused::NothingToShape,
-        Refused::ImpossibleQuality,
-        Refused::NoSuchBranch,
-        Refused::OriginalBranch,
-        Refused::BranchInView,
-        Refused::NameTooLong,
-        Refused::Ended,
-        Refused::Halted(Limit::EventsInOneInstant),
-        Refused::Halted(Limit::EventsInAll),
-        Refused::Halted(Limit::MessagesInFlight),
-        Refused::TooManyBranches,
+        ActionError::NoSuchProcess(ProcessId(9)),
+        ActionError::NoProcessWithRole { role: "leader".into(), index: 0 },
+        ActionError::NoProcessWithRole { role: "leader".into(), index: 1 },
+        ActionError::ProcessDown(b),
+        ActionError::ProcessRunning(b),
+        ActionError::NoLink(b, ProcessId(3)),
+        ActionError::NothingToCut,
+        ActionError::NothingToHeal,
+        ActionError::TooFewSides,
+        ActionError::OverlappingSides(b),
+        ActionError::AlreadyPaused(b),
+        ActionError::NotPaused(b),
+        ActionError::NoChange(b),
+        ActionError::ClockDriftTooLarge(600_000),
+        ActionError::ClockStepTooLarge(i64::MAX),
+        ActionError::NoSuchMessage(MsgId(3)),
+        ActionError::NoMatchingMessage { index: 0 },
+        ActionError::NoMatchingMessage { index: 2 },
+        ActionError::NoSuchTimer("egg".into()),
+        ActionError::TimerNotSet { process: b, timer: "election".into() },
+        ActionError::NothingToShape,
+        ActionError::InvalidLinkQuality,
+        ActionError::NoSuchBranch,
+        ActionError::CannotDeleteOriginalBranch,
+        ActionError::CannotDeleteCurrentBranch,
+        ActionError::BranchNameTooLong,
+        ActionError::RunEnded,
+        ActionError::Halted(Limit::EventsPerInstant),
+        ActionError::Halted(Limit::TotalEvents),
+        ActionError::Halted(Limit::MessagesInFlight),
+        ActionError::TooManyBranches,
     ] {
         assert_well_formed_event_text(&refusal_reason(&names(), &why));
     }

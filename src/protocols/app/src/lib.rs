@@ -107,7 +107,7 @@ impl App {
 
     /// Returns the services or the browsers that call a dependency.
     fn callers_of(&self, dependency: ProcessId) -> impl Iterator<Item = ProcessId> {
-        (0..self.population()).map(ProcessId).filter(move |id| self.linked(*id, dependency))
+        (0..self.process_count()).map(ProcessId).filter(move |id| self.are_linked(*id, dependency))
     }
 
     /// Returns the settings of the dependency with this id.
@@ -141,7 +141,7 @@ impl Protocol for App {
         ("give_up", Timer::OpTimeout),
     ];
 
-    fn population(&self) -> u8 {
+    fn process_count(&self) -> u8 {
         self.node_count + model::client::count(&self.clients)
     }
 
@@ -167,7 +167,7 @@ impl Protocol for App {
     }
 
     /// A service is linked to the database and its dependencies, a client to its nearby services and its dependencies.
-    fn linked(&self, a: ProcessId, b: ProcessId) -> bool {
+    fn are_linked(&self, a: ProcessId, b: ProcessId) -> bool {
         let (low, high) = (a.min(b), a.max(b));
         let needed = |node, caller| self.dependency_config(node).is_some_and(|it| it.called_by == caller);
         if high.0 < self.node_count {
@@ -186,7 +186,7 @@ impl Protocol for App {
     }
 
     /// `service` and `dependency` count the running nodes in id order.
-    fn find(&self, role: &str, nth: u8, processes: &[Option<AppProcess>]) -> Option<ProcessId> {
+    fn find_by_role(&self, role: &str, nth: u8, processes: &[Option<AppProcess>]) -> Option<ProcessId> {
         let role = match role {
             "service" => NodeRole::Service,
             "database" => NodeRole::Database,
@@ -197,7 +197,7 @@ impl Protocol for App {
         (0..self.node_count).map(ProcessId).filter(|id| self.role_of(*id) == role).filter(runs).nth(usize::from(nth))
     }
 
-    fn kind(message: &Message) -> &'static str {
+    fn message_kind(message: &Message) -> &'static str {
         match message {
             Message::Request { .. } => "request",
             Message::Reply { .. } => "reply",

@@ -97,12 +97,12 @@ impl Protocol for Backup {
 
     const TIMERS: &[(&str, Timer)] = &Timer::NAMED;
 
-    fn population(&self) -> u8 {
+    fn process_count(&self) -> u8 {
         self.node_count + model::client::count(&self.clients)
     }
 
     /// Every node starts out knowing the first primary, with all servers in sync.
-    fn disk(&self, id: ProcessId) -> DiskState {
+    fn initial_disk(&self, id: ProcessId) -> DiskState {
         if id.0 >= self.node_count {
             return DiskState::default();
         }
@@ -129,12 +129,12 @@ impl Protocol for Backup {
     }
 
     /// Nodes are fully connected; a client is linked only to its nearby servers.
-    fn linked(&self, a: ProcessId, b: ProcessId) -> bool {
+    fn are_linked(&self, a: ProcessId, b: ProcessId) -> bool {
         model::client::are_linked(&self.clients, self.node_count, self.server_count(), a, b)
     }
 
     /// `primary` is the running primary with the highest epoch, even if stale ones exist; `backup` counts in id order.
-    fn find(&self, role: &str, nth: u8, processes: &[Option<BackupProcess>]) -> Option<ProcessId> {
+    fn find_by_role(&self, role: &str, nth: u8, processes: &[Option<BackupProcess>]) -> Option<ProcessId> {
         let servers = processes.iter().flatten().filter_map(BackupProcess::as_server);
         let nth = usize::from(nth);
         match role {
@@ -152,7 +152,7 @@ impl Protocol for Backup {
         }
     }
 
-    fn kind(message: &Message) -> &'static str {
+    fn message_kind(message: &Message) -> &'static str {
         match message {
             Message::ShipEntries { entries, .. } if entries.is_empty() => "heartbeat",
             Message::ShipEntries { .. } => "entries",

@@ -15,8 +15,8 @@ pub struct CausalHistory(Arc<Vec<u64>>);
 
 impl CausalHistory {
     /// Returns the history before any process has taken a step.
-    pub fn empty(population: u8) -> Self {
-        Self(Arc::new(vec![0; usize::from(population)]))
+    pub fn empty(process_count: u8) -> Self {
+        Self(Arc::new(vec![0; usize::from(process_count)]))
     }
 
     /// Records a step of `who` at the time `clock` on its machine.

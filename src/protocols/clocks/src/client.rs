@@ -28,9 +28,9 @@ pub struct Client {
 }
 
 impl Client {
-    pub fn new(id: ProcessId, population: u8, config: Arc<ClocksConfig>, base_client: client::Client) -> Self {
-        let clock = Clock::new(vector_slot(id, &config), false, Stamp::initial(config.timestamp_kind, population));
-        let (last_step_record, past) = (StepRecord::default(), CausalHistory::empty(population));
+    pub fn new(id: ProcessId, process_count: u8, config: Arc<ClocksConfig>, base_client: client::Client) -> Self {
+        let clock = Clock::new(vector_slot(id, &config), false, Stamp::initial(config.timestamp_kind, process_count));
+        let (last_step_record, past) = (StepRecord::default(), CausalHistory::empty(process_count));
         Self { base_client, clock, last_step_record, id, config, past }
     }
 
@@ -40,7 +40,7 @@ impl Client {
 
     /// Stamps the outgoing messages.
     fn finish_step(&mut self, ctx: &mut Ctx<'_>) {
-        let wall = ctx.wall();
+        let wall = ctx.wall_clock_us();
         for message in ctx.outgoing() {
             if !self.config.broken_rules.no_tick_on_write_or_send {
                 self.clock.tick(wall);
@@ -61,9 +61,9 @@ impl RoleHandler<ClocksProcess> for Client {
         self.past.join(&message.causal_history);
         self.begin_step(ctx);
         if self.config.broken_rules.clients_drop_timestamps || self.config.broken_rules.no_merge_on_receive {
-            self.clock.tick(ctx.wall());
+            self.clock.tick(ctx.wall_clock_us());
         } else {
-            self.clock.merge_and_tick(&stamp, ctx.wall());
+            self.clock.merge_and_tick(&stamp, ctx.wall_clock_us());
         }
         self.last_step_record.event_stamps.push(self.clock.latest_stamp.clone());
         self.last_step_record.received_stamp = Some((from, stamp));

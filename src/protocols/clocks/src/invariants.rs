@@ -83,9 +83,9 @@ impl Invariant {
 }
 
 impl InvariantChecker {
-    pub fn new(population: u8, config: &ClocksConfig) -> Self {
+    pub fn new(process_count: u8, config: &ClocksConfig) -> Self {
         Self {
-            seen: vec![(0, None); usize::from(population)],
+            seen: vec![(0, None); usize::from(process_count)],
             keeps_concurrent: Invariant::NoConcurrentWriteLost.applies(config),
             bound: config.max_hybrid_clock_lead,
             recovering: Members::EMPTY,

@@ -88,44 +88,48 @@ impl Protocol for Clocks {
 
     const TIMERS: &[(&str, Timer)] = &Timer::NAMED;
 
-    fn population(&self) -> u8 {
+    fn process_count(&self) -> u8 {
         self.replica_count + model::client::count(&self.clients)
     }
 
-    fn disk(&self, _id: ProcessId) -> ReplicaDisk {
+    fn initial_disk(&self, _id: ProcessId) -> ReplicaDisk {
         ReplicaDisk::new_intact()
     }
 
     fn boot(&self, id: ProcessId, disk: &ReplicaDisk) -> ClocksProcess {
-        let (population, config) = (self.population(), Arc::clone(&self.config));
+        let (process_count, config) = (self.process_count(), Arc::clone(&self.config));
         match id.0.checked_sub(self.replica_count) {
-            None => {
-                ClocksProcess::Replica(Box::new(Replica::new(id, self.replica_count, population, config, disk.clone())))
-            }
+            None => ClocksProcess::Replica(Box::new(Replica::new(
+                id,
+                self.replica_count,
+                process_count,
+                config,
+                disk.clone(),
+            ))),
             Some(nth) => {
                 let nth = usize::from(nth);
                 let asking = model::client::Client::new(nth, self.replica_count, &self.clients[nth]);
-                ClocksProcess::Client(Box::new(Client::new(id, population, config, asking)))
+                ClocksProcess::Client(Box::new(Client::new(id, process_count, config, asking)))
             }
         }
     }
 
     fn monitor(&self) -> InvariantChecker {
-        InvariantChecker::new(self.population(), &self.config)
+        InvariantChecker::new(self.process_count(), &self.config)
     }
 
     /// Replicas are linked to each other, and a client only to the replicas near it.
-    fn linked(&self, a: ProcessId, b: ProcessId) -> bool {
+    fn are_linked(&self, a: ProcessId, b: ProcessId) -> bool {
         model::client::are_linked(&self.clients, self.replica_count, self.replica_count, a, b)
     }
 
     /// The role `replica` selects among the running replicas, in id order.
-    fn find(&self, role: &str, nth: u8, processes: &[Option<ClocksProcess>]) -> Option<ProcessId> {
+    fn find_by_role(&self, role: &str, nth: u8, processes: &[Option<ClocksProcess>]) -> Option<ProcessId> {
         let replicas = processes.iter().flatten().filter_map(ClocksProcess::replica);
         replicas.map(Replica::id).nth(usize::from(nth)).filter(|_| role == "replica")
     }
 
-    fn kind(message: &Message) -> &'static str {
+    fn message_kind(message: &Message) -> &'static str {
         match message.body {
             MessageBody::ReplicateWrites(_) => "write",
             MessageBody::AckWrites(_) => "confirmation",

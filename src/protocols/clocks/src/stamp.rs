@@ -39,11 +39,11 @@ pub(crate) const NO_TIME: i64 = i64::MIN;
 
 impl Stamp {
     /// Returns the lowest stamp of a kind.
-    pub fn initial(by: StampKind, population: u8) -> Self {
+    pub fn initial(by: StampKind, process_count: u8) -> Self {
         match by {
             StampKind::Wall => Self::Wall(NO_TIME),
             StampKind::Lamport => Self::Lamport(0),
-            StampKind::Vector => Self::Vector(Arc::new(vec![0; usize::from(population)])),
+            StampKind::Vector => Self::Vector(Arc::new(vec![0; usize::from(process_count)])),
             StampKind::Hybrid => Self::Hybrid { physical_us: NO_TIME, logical: 0 },
         }
     }

@@ -24,6 +24,6 @@ impl StepRecord {
     /// Advances `past` by one step of `who`, and starts the record of that step.
     pub fn begin_step(who: ProcessId, past: &mut CausalHistory, ctx: &Ctx<'_>) -> Self {
         past.record_step(who, ctx.clock());
-        Self { step_id: past.latest_step_of(who), wall_clock_us: ctx.wall(), ..Self::default() }
+        Self { step_id: past.latest_step_of(who), wall_clock_us: ctx.wall_clock_us(), ..Self::default() }
     }
 }

@@ -146,7 +146,7 @@ impl Protocol for Commit {
         ("give_up", Timer::OpTimeout),
     ];
 
-    fn population(&self) -> u8 {
+    fn process_count(&self) -> u8 {
         self.cluster.node_count() + model::client::count(&self.cluster.clients)
     }
 
@@ -171,7 +171,7 @@ impl Protocol for Commit {
     }
 
     /// All nodes are linked, and a client to those that it is near.
-    fn linked(&self, a: ProcessId, b: ProcessId) -> bool {
+    fn are_linked(&self, a: ProcessId, b: ProcessId) -> bool {
         let (node, other, nodes) = (a.min(b), a.max(b), self.cluster.node_count());
         match other.0.checked_sub(nodes) {
             None => a != b,
@@ -180,7 +180,7 @@ impl Protocol for Commit {
     }
 
     /// `leader` is the running coordinator that leads the highest term.
-    fn find(&self, role: &str, nth: u8, processes: &[Option<CommitProcess>]) -> Option<ProcessId> {
+    fn find_by_role(&self, role: &str, nth: u8, processes: &[Option<CommitProcess>]) -> Option<ProcessId> {
         let running = || processes.iter().flatten().filter_map(CommitProcess::coordinator).map(Coordinator::raft);
         let newest = running().filter(|raft| raft.is_leader()).map(|raft| raft.persistent.term).max();
         let has_role = |raft: &&raft::Server| match role {
@@ -191,9 +191,9 @@ impl Protocol for Commit {
         running().filter(has_role).nth(usize::from(nth)).map(raft::Server::id)
     }
 
-    fn kind(message: &Message) -> &'static str {
+    fn message_kind(message: &Message) -> &'static str {
         match message {
-            Message::Raft(message) => Raft::kind(message),
+            Message::Raft(message) => Raft::message_kind(message),
             Message::Request { .. } => "request",
             Message::Reply { .. } => "reply",
             Message::Redirect { .. } => "redirect",

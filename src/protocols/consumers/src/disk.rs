@@ -111,7 +111,7 @@ impl Disk for DiskState {
         }
     }
 
-    fn lose(&mut self, write: &DiskWrite) {
+    fn on_write_lost(&mut self, write: &DiskWrite) {
         if let DiskWrite::Append { record, producer, .. } = *write {
             self.order_ids.record(record.order, producer);
         }

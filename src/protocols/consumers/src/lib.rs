@@ -126,11 +126,11 @@ impl Protocol for Consumers {
 
     const TIMERS: &[(&str, Timer)] = &Timer::NAMED;
 
-    fn population(&self) -> u8 {
+    fn process_count(&self) -> u8 {
         self.layout.node_count() + model::client::count(&self.clients)
     }
 
-    fn disk(&self, id: ProcessId) -> DiskState {
+    fn initial_disk(&self, id: ProcessId) -> DiskState {
         if id == self.layout.broker() { broker::initial_disk(&self.config) } else { DiskState::default() }
     }
 
@@ -154,7 +154,7 @@ impl Protocol for Consumers {
     }
 
     /// Consumers are linked to the broker and the warehouse, and producers to the broker.
-    fn linked(&self, a: ProcessId, b: ProcessId) -> bool {
+    fn are_linked(&self, a: ProcessId, b: ProcessId) -> bool {
         let (first, second, layout) = (a.min(b), a.max(b), self.layout);
         if first < layout.broker() {
             second == layout.broker() || second == layout.warehouse()
@@ -164,12 +164,12 @@ impl Protocol for Consumers {
     }
 
     /// The role `consumer` selects among the running consumers, in id order.
-    fn find(&self, role: &str, nth: u8, processes: &[Option<ConsumersProcess>]) -> Option<ProcessId> {
+    fn find_by_role(&self, role: &str, nth: u8, processes: &[Option<ConsumersProcess>]) -> Option<ProcessId> {
         let running = self.layout.consumers().filter(|id| processes[id.index()].is_some());
         running.filter(|_| role == "consumer").nth(usize::from(nth))
     }
 
-    fn kind(message: &Message) -> &'static str {
+    fn message_kind(message: &Message) -> &'static str {
         match message {
             Message::Request { request, .. } => match request {
                 Request::Join | Request::JoinAfterRestart => "join",

@@ -128,7 +128,7 @@ impl Protocol for Coordination {
         ("give_up", Timer::OpTimeout),
     ];
 
-    fn population(&self) -> u8 {
+    fn process_count(&self) -> u8 {
         self.layout.non_client_count() + model::client::count(&self.clients)
     }
 
@@ -148,12 +148,12 @@ impl Protocol for Coordination {
     }
 
     fn monitor(&self) -> InvariantMonitor {
-        InvariantMonitor::new(self.population(), self.layout, Arc::clone(&self.config))
+        InvariantMonitor::new(self.process_count(), self.layout, Arc::clone(&self.config))
     }
 
     /// Links the servers to everyone but the book and the customers, the cashiers to the book, and the first client
     /// (the operator) to every shop.
-    fn linked(&self, a: ProcessId, b: ProcessId) -> bool {
+    fn are_linked(&self, a: ProcessId, b: ProcessId) -> bool {
         let (first, second) = (a.min(b), a.max(b));
         match (self.layout.role_of(first), self.layout.role_of(second)) {
             (Role::Server, Role::Server) => a != b,
@@ -167,7 +167,7 @@ impl Protocol for Coordination {
     }
 
     /// `leader` is the running leader of the highest term, and `holder` a cashier that thinks it holds the lock.
-    fn find(&self, role: &str, nth: u8, processes: &[Option<CoordinationProcess>]) -> Option<ProcessId> {
+    fn find_by_role(&self, role: &str, nth: u8, processes: &[Option<CoordinationProcess>]) -> Option<ProcessId> {
         let all = (0..=u8::MAX).map(ProcessId).zip(processes).filter_map(|(id, process)| Some((id, process.as_ref()?)));
         let leads = |process: &CoordinationProcess| process.server().map(|server| server.raft().is_leader());
         let term = |process: &CoordinationProcess| process.server().map(|server| server.raft().persistent.term);
@@ -183,9 +183,9 @@ impl Protocol for Coordination {
         all.filter(has_role).nth(usize::from(nth)).map(|(id, _)| id)
     }
 
-    fn kind(message: &Message) -> &'static str {
+    fn message_kind(message: &Message) -> &'static str {
         match message {
-            Message::Raft(message) => Raft::kind(message),
+            Message::Raft(message) => Raft::message_kind(message),
             Message::Request(request) if request.pending_call.is_none() => "ping",
             Message::Request(_) => "request",
             Message::Response(response) if response.call_result.is_none() && !response.watch_events.is_empty() => {

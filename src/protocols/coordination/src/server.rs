@@ -98,7 +98,7 @@ impl RoleHandler<CoordinationProcess> for Server {
 impl Server {
     /// Feeds Raft one input, performs its effects and applies newly committed entries.
     fn step_raft(&mut self, input: &mut dyn FnMut(&mut raft::RaftProcess, &mut raft::Ctx<'_>), ctx: &mut Ctx<'_>) {
-        for effect in ctx.within(|inner| input(&mut self.raft_process, inner)) {
+        for effect in ctx.run_nested(|inner| input(&mut self.raft_process, inner)) {
             match effect {
                 Effect::Send { to, msg } => ctx.send(to, Message::Raft(msg)),
                 Effect::SetTimer { timer, after } => ctx.set_timer(Timer::Raft(timer), after),
@@ -227,7 +227,7 @@ impl Server {
 impl Server {
     /// Returns the time for session deadlines, in µs. It is normally monotonic, because a wall clock can jump.
     fn now(&self, ctx: &Ctx<'_>) -> i64 {
-        if self.config.broken_rules.expire_by_client_clock { ctx.wall() } else { ctx.clock().0.cast_signed() }
+        if self.config.broken_rules.expire_by_client_clock { ctx.wall_clock_us() } else { ctx.clock().0.cast_signed() }
     }
 
     fn renew(&mut self, session: u64, wall: i64, ctx: &Ctx<'_>) {

@@ -199,7 +199,7 @@ impl Session {
             last_seen_index: self.last_seen_index,
             watched_keys: self.watches.iter().filter(|watch| !watch.lost).map(|watch| watch.key.clone()).collect(),
             pending_call: call.map(|call| (self.call_number, call)),
-            wall_clock_micros: ctx.wall(),
+            wall_clock_micros: ctx.wall_clock_us(),
         };
         ctx.send(self.current_server(), Message::Request(Arc::new(request)));
         ctx.set_timer(Timer::SessionPing, self.config.ping_interval);

@@ -196,7 +196,7 @@ impl Monitor<FleetProcess> for InvariantMonitor {
         self.update_service(at);
     }
 
-    fn pauses(&mut self, at: Time, who: ProcessId, paused: bool, _processes: &[Option<FleetProcess>]) {
+    fn on_pause_changed(&mut self, at: Time, who: ProcessId, paused: bool, _processes: &[Option<FleetProcess>]) {
         self.advance_to(at);
         let Some(node) = self.paused.get_mut(who.index()) else { return };
         *node = paused;

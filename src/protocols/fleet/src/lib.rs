@@ -51,11 +51,11 @@ impl Protocol for Fleet {
     type Process = FleetProcess;
     type Monitor = InvariantMonitor;
 
-    fn population(&self) -> u8 {
+    fn process_count(&self) -> u8 {
         self.layout.node_count() + self.operator_count
     }
 
-    fn disk(&self, _id: ProcessId) -> MachineDisk {
+    fn initial_disk(&self, _id: ProcessId) -> MachineDisk {
         MachineDisk { never_started: true, technician_visits: 0 }
     }
 
@@ -76,7 +76,7 @@ impl Protocol for Fleet {
 
     /// Links only show dependencies: a machine is linked to the operators and to its shared resources. Its room is left
     /// out if an operator can move it.
-    fn linked(&self, a: ProcessId, b: ProcessId) -> bool {
+    fn are_linked(&self, a: ProcessId, b: ProcessId) -> bool {
         let (layout, machine, other) = (&self.layout, a.min(b), a.max(b));
         if machine.index() >= layout.machine_count {
             return false;
@@ -88,7 +88,7 @@ impl Protocol for Fleet {
     }
 
     /// The role `machine` selects among the machines that are in use and up, in id order.
-    fn find(&self, role: &str, nth: u8, processes: &[Option<FleetProcess>]) -> Option<ProcessId> {
+    fn find_by_role(&self, role: &str, nth: u8, processes: &[Option<FleetProcess>]) -> Option<ProcessId> {
         let mut up = (0..).zip(&processes[..self.layout.machine_count]).filter(|(_, process)| process.is_some());
         up.nth(nth.into()).map(|(id, _)| ProcessId(id)).filter(|_| role == "machine")
     }

@@ -45,7 +45,7 @@ impl Disk for MachineDisk {
     }
 
     /// A machine that has run is no longer new, even if the write is lost.
-    fn lose(&mut self, _write: &DiskWrite) {
+    fn on_write_lost(&mut self, _write: &DiskWrite) {
         self.never_started = false;
     }
 }

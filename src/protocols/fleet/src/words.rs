@@ -74,7 +74,7 @@ impl Narrate for Fleet {
             (_, Kind::Restarted { .. }) => "works again",
             (_, Kind::Paused { .. }) => "is paused",
             (_, Kind::Resumed { .. }) => "resumes",
-            (_, Kind::Slowed { times: 1.., .. } | Kind::ClockSet { .. }) => return Some(NO_EFFECT.to_owned()),
+            (_, Kind::Slowed { ms_per_input: 1.., .. } | Kind::ClockSet { .. }) => return Some(NO_EFFECT.to_owned()),
             _ => return None,
         };
         if layout.failure_pattern(who).is_none() {

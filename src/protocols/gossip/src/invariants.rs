@@ -82,7 +82,7 @@ impl Monitor<GossipProcess> for InvariantMonitor {
         }
     }
 
-    fn pauses(&mut self, at: Time, who: ProcessId, paused: bool, _processes: &[Option<GossipProcess>]) {
+    fn on_pause_changed(&mut self, at: Time, who: ProcessId, paused: bool, _processes: &[Option<GossipProcess>]) {
         self.stats.observe_pause(at, who, paused);
     }
 

@@ -118,7 +118,7 @@ impl Protocol for Gossip {
 
     const TIMERS: &[(&str, Timer)] = &Timer::NAMED;
 
-    fn population(&self) -> u8 {
+    fn process_count(&self) -> u8 {
         self.node_count + self.client_count
     }
 
@@ -134,17 +134,17 @@ impl Protocol for Gossip {
         InvariantMonitor::new(self.node_count, &self.config)
     }
 
-    fn linked(&self, a: ProcessId, b: ProcessId) -> bool {
+    fn are_linked(&self, a: ProcessId, b: ProcessId) -> bool {
         a != b && a.max(b).0 < self.node_count
     }
 
     /// The role `member` selects among the running nodes, in id order.
-    fn find(&self, role: &str, nth: u8, processes: &[Option<GossipProcess>]) -> Option<ProcessId> {
+    fn find_by_role(&self, role: &str, nth: u8, processes: &[Option<GossipProcess>]) -> Option<ProcessId> {
         let running = self.node_ids().filter(|id| processes[id.index()].is_some());
         running.filter(|_| role == "member").nth(usize::from(nth))
     }
 
-    fn kind(packet: &Packet) -> &'static str {
+    fn message_kind(packet: &Packet) -> &'static str {
         match packet.body {
             Body::Ping { .. } => "ping",
             Body::PingRequest { .. } => "ping-req",

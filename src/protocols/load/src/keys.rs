@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use sim::{Chance, Purpose, Time};
+use sim::{DrawPurpose, KeyedRng, Time};
 
 use super::config::{KeyDistribution, KeyPlacement, Popularity};
 use super::message::CallOptions;
@@ -58,7 +58,7 @@ pub struct KeyMap {
 
 /// Independent of the run's seed; share links rely on that.
 fn hash(kind: u64, identity: u64, nth: u64) -> u64 {
-    Chance::new(kind).bits(Purpose::Process, identity, Time(nth), 0)
+    KeyedRng::new(kind).bits(DrawPurpose::Process, identity, Time(nth), 0)
 }
 
 impl KeyMap {

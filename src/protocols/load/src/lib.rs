@@ -120,12 +120,12 @@ impl Protocol for Load {
 
     const TIMERS: &[(&str, Timer)] = &Timer::NAMED;
 
-    fn population(&self) -> u8 {
+    fn process_count(&self) -> u8 {
         self.node_count + model::client::count(&self.clients)
     }
 
     /// Every node starts with its data.
-    fn disk(&self, id: ProcessId) -> NodeDisk {
+    fn initial_disk(&self, id: ProcessId) -> NodeDisk {
         NodeDisk { has_data_and_config: id.0 < self.node_count, boot_count: 0 }
     }
 
@@ -147,7 +147,7 @@ impl Protocol for Load {
     }
 
     /// Links clients to the first tier, each tier to the next, and the control plane to clients and the first tier.
-    fn linked(&self, a: ProcessId, b: ProcessId) -> bool {
+    fn are_linked(&self, a: ProcessId, b: ProcessId) -> bool {
         if self.is_control(a) != self.is_control(b) {
             return [a, b].iter().any(|id| id.0 >= self.node_count || self.config.tier_of(*id) == Some(0));
         }
@@ -163,7 +163,7 @@ impl Protocol for Load {
     }
 
     /// `busiest` ranks the running nodes by active plus queued requests, highest first; the lower id wins a tie.
-    fn find(&self, role: &str, nth: u8, processes: &[Option<LoadProcess>]) -> Option<ProcessId> {
+    fn find_by_role(&self, role: &str, nth: u8, processes: &[Option<LoadProcess>]) -> Option<ProcessId> {
         if role != "busiest" {
             return None;
         }
@@ -176,7 +176,7 @@ impl Protocol for Load {
         Some(ProcessId(found.1))
     }
 
-    fn kind(message: &Message) -> &'static str {
+    fn message_kind(message: &Message) -> &'static str {
         match message {
             Message::Call { id, .. } if id.is_health_check() => "health check",
             Message::Call { .. } => "call",

@@ -92,7 +92,7 @@ impl Protocol for Merge {
 
     const TIMERS: &[(&str, Timer)] = &Timer::NAMED;
 
-    fn population(&self) -> u8 {
+    fn process_count(&self) -> u8 {
         self.replica_count() + model::client::count(&self.clients)
     }
 
@@ -111,17 +111,17 @@ impl Protocol for Merge {
     }
 
     /// Replicas are linked to each other, and a client only to the replicas near it.
-    fn linked(&self, a: ProcessId, b: ProcessId) -> bool {
+    fn are_linked(&self, a: ProcessId, b: ProcessId) -> bool {
         model::client::are_linked(&self.clients, self.replica_count(), self.replica_count(), a, b)
     }
 
     /// The role `replica` selects among the running replicas, in id order.
-    fn find(&self, role: &str, nth: u8, processes: &[Option<MergeProcess>]) -> Option<ProcessId> {
+    fn find_by_role(&self, role: &str, nth: u8, processes: &[Option<MergeProcess>]) -> Option<ProcessId> {
         let replicas = processes.iter().flatten().filter_map(MergeProcess::replica);
         replicas.map(Replica::id).nth(usize::from(nth)).filter(|_| role == "replica")
     }
 
-    fn kind(message: &Message) -> &'static str {
+    fn message_kind(message: &Message) -> &'static str {
         match message {
             Message::FullState { .. } => "copy",
             Message::AntiEntropy { .. } => "anti-entropy",

@@ -147,7 +147,7 @@ impl Replica {
         let mut state = CrdtState::clone(&self.disk.state);
         let latest = state.latest_timestamp().cloned().unwrap_or_else(|| Stamp::initial(StampKind::Hybrid, 0));
         let mut clock = Clock::new(self.id, true, latest);
-        clock.tick(ctx.wall());
+        clock.tick(ctx.wall_clock_us());
         state.apply_update(self.id, &update, &clock.latest_stamp, self.config.list_merge_strategy);
         ctx.note(Note::UpdateApplied(update.clone()));
         self.write(Arc::new(state), Some((id, Outcome::Written)), ctx);

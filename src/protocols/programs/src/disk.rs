@@ -124,7 +124,7 @@ impl Disk for DurableState {
     }
 
     /// Sequence and message numbers model connections and delivery tags, which are never reused even without a disk.
-    fn lose(&mut self, write: &DiskWrite) {
+    fn on_write_lost(&mut self, write: &DiskWrite) {
         match write {
             DiskWrite::IncrementRequestSeq | DiskWrite::RecordReceivedSeq(..) => self.apply(write),
             DiskWrite::Commit(_, outbox) => outbox.iter().for_each(|_| self.enqueued += 1),

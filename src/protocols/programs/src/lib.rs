@@ -109,11 +109,11 @@ impl Protocol for Programs {
 
     const TIMERS: &[(&str, Timer)] = &Timer::NAMED;
 
-    fn population(&self) -> u8 {
+    fn process_count(&self) -> u8 {
         self.nodes + model::client::count(&self.clients)
     }
 
-    fn disk(&self, id: ProcessId) -> DurableState {
+    fn initial_disk(&self, id: ProcessId) -> DurableState {
         let mut disk = DurableState::default();
         for (row, spec) in disk.rows.iter_mut().zip(&self.code.rows) {
             row.value = if self.code.store_of(spec) == Some(id) { spec.value } else { 0 };
@@ -145,7 +145,7 @@ impl Protocol for Programs {
     }
 
     /// Links clients to the nodes they call, and services to the stores and to the services they name.
-    fn linked(&self, a: ProcessId, b: ProcessId) -> bool {
+    fn are_linked(&self, a: ProcessId, b: ProcessId) -> bool {
         let (code, node, other) = (&self.code, a.min(b), a.max(b));
         let service_of = |id| code.config.service_index_of_node(id);
         match (other.0.checked_sub(self.nodes), service_of(node), service_of(other)) {
@@ -156,7 +156,7 @@ impl Protocol for Programs {
     }
 
     /// The role `service` selects among the running instances, in id order.
-    fn find(&self, role: &str, nth: u8, processes: &[Option<ProgramsProcess>]) -> Option<ProcessId> {
+    fn find_by_role(&self, role: &str, nth: u8, processes: &[Option<ProgramsProcess>]) -> Option<ProcessId> {
         let config = &self.code.config;
         let plays = |id: &ProcessId| match role {
             "service" => config.service_index_of_node(*id).is_some(),
@@ -167,7 +167,7 @@ impl Protocol for Programs {
         (0..self.nodes).map(ProcessId).filter(|id| processes[id.index()].is_some() && plays(id)).nth(nth.into())
     }
 
-    fn kind(message: &Message) -> &'static str {
+    fn message_kind(message: &Message) -> &'static str {
         match message {
             Message::Request { request: Request::RunProgram(..), .. } => "request",
             Message::Request { request: Request::Statement(_, Statement::Enqueue(..)), .. } => "message",

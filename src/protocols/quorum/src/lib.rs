@@ -94,7 +94,7 @@ impl Protocol for Quorum {
 
     const TIMERS: &[(&str, Timer)] = &Timer::NAMED;
 
-    fn population(&self) -> u8 {
+    fn process_count(&self) -> u8 {
         self.server_count + model::client::count(&self.clients)
     }
 
@@ -115,17 +115,17 @@ impl Protocol for Quorum {
     }
 
     /// Servers are fully connected; a client is linked only to its nearby servers.
-    fn linked(&self, a: ProcessId, b: ProcessId) -> bool {
+    fn are_linked(&self, a: ProcessId, b: ProcessId) -> bool {
         model::client::are_linked(&self.clients, self.server_count, self.server_count, a, b)
     }
 
     /// The only role is `server`: the running servers, in id order.
-    fn find(&self, role: &str, nth: u8, processes: &[Option<QuorumProcess>]) -> Option<ProcessId> {
+    fn find_by_role(&self, role: &str, nth: u8, processes: &[Option<QuorumProcess>]) -> Option<ProcessId> {
         let servers = processes.iter().flatten().filter_map(QuorumProcess::as_server);
         if role == "server" { servers.map(Server::id).nth(usize::from(nth)) } else { None }
     }
 
-    fn kind(message: &Message) -> &'static str {
+    fn message_kind(message: &Message) -> &'static str {
         match message {
             Message::Request { .. } => "request",
             Message::Reply { .. } => "reply",

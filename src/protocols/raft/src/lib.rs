@@ -25,7 +25,7 @@ use std::sync::Arc;
 use model::client::Client;
 use model::op::{Admin, Op};
 use model::scenario::ClientConfig;
-use sim::{Context, ProcessId, Protocol, Refused, Target};
+use sim::{ActionError, Context, ProcessId, Protocol, Target};
 
 use self::invariants::{InvariantChecker, Violation};
 use self::note::VoteRefusalReason;
@@ -83,12 +83,12 @@ impl Protocol for Raft {
 
     const TIMERS: &[(&str, Timer)] = &Timer::NAMED;
 
-    fn population(&self) -> u8 {
+    fn process_count(&self) -> u8 {
         self.server_count + model::client::count(&self.clients)
     }
 
     /// The initial disk from the scenario: a term, a vote and no-op entries.
-    fn disk(&self, id: ProcessId) -> PersistentState {
+    fn initial_disk(&self, id: ProcessId) -> PersistentState {
         let Some(given) = self.config.initial_disks.iter().find(|given| given.server == id) else {
             return PersistentState::default();
         };
@@ -110,13 +110,13 @@ impl Protocol for Raft {
     }
 
     /// Servers are linked to each other; a client is linked only to its nearby servers.
-    fn linked(&self, a: ProcessId, b: ProcessId) -> bool {
+    fn are_linked(&self, a: ProcessId, b: ProcessId) -> bool {
         model::client::are_linked(&self.clients, self.server_count, self.server_count, a, b)
     }
 
     /// `leader` is the running leader of the highest term, whatever older leaders believe; `follower` and `candidate`
     /// count in id order.
-    fn find(&self, role: &str, nth: u8, processes: &[Option<RaftProcess>]) -> Option<ProcessId> {
+    fn find_by_role(&self, role: &str, nth: u8, processes: &[Option<RaftProcess>]) -> Option<ProcessId> {
         let servers = processes.iter().flatten().filter_map(RaftProcess::server);
         let nth = usize::from(nth);
         match role {
@@ -134,13 +134,16 @@ impl Protocol for Raft {
         }
     }
 
-    fn meant(op: &Op, find: &dyn Fn(&Target) -> Result<ProcessId, Refused>) -> Result<Option<Op>, Refused> {
+    fn resolve_roles(
+        op: &Op,
+        find: &dyn Fn(&Target) -> Result<ProcessId, ActionError>,
+    ) -> Result<Option<Op>, ActionError> {
         let Op::Admin(Admin::TargetedByRole(about, whom)) = op else { return Ok(None) };
         let servers = whom.iter().map(find).collect::<Result<_, _>>()?;
         Ok(about.to_command(servers).map(Op::Admin))
     }
 
-    fn kind(message: &Message) -> &'static str {
+    fn message_kind(message: &Message) -> &'static str {
         match message {
             Message::RequestPreVote { .. } => "RequestPreVote",
             Message::PreVoteResponse { granted: true, .. } => "pre-vote",

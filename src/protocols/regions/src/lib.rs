@@ -78,12 +78,12 @@ impl Protocol for Regions {
 
     const TIMERS: &[(&str, Timer)] = &Timer::NAMED;
 
-    fn population(&self) -> u8 {
+    fn process_count(&self) -> u8 {
         self.node_count + model::client::count(&self.clients)
     }
 
     /// Marks the initial disk as complete, unlike a wiped one.
-    fn disk(&self, _id: ProcessId) -> DiskState {
+    fn initial_disk(&self, _id: ProcessId) -> DiskState {
         DiskState { is_intact_or_rebuilt: true, ..DiskState::default() }
     }
 
@@ -107,12 +107,12 @@ impl Protocol for Regions {
     }
 
     /// Nodes are fully connected; a client is linked only to its nearby nodes.
-    fn linked(&self, a: ProcessId, b: ProcessId) -> bool {
+    fn are_linked(&self, a: ProcessId, b: ProcessId) -> bool {
         model::client::are_linked(&self.clients, self.node_count, self.node_count, a, b)
     }
 
     /// The roles `home`, `west` and `east` select among the running nodes, in id order.
-    fn find(&self, role: &str, nth: u8, processes: &[Option<RegionsProcess>]) -> Option<ProcessId> {
+    fn find_by_role(&self, role: &str, nth: u8, processes: &[Option<RegionsProcess>]) -> Option<ProcessId> {
         let plays = |server: &&Server| match role {
             "home" => server.is_home(),
             "west" | "east" => server.region().name() == role,
@@ -122,7 +122,7 @@ impl Protocol for Regions {
         servers.filter(plays).nth(usize::from(nth)).map(Server::id)
     }
 
-    fn kind(message: &Message) -> &'static str {
+    fn message_kind(message: &Message) -> &'static str {
         match message {
             Message::Heartbeat { .. } => "beat",
             Message::Entries { .. } => "news",

@@ -100,7 +100,7 @@ impl Protocol for Scripts {
     const TIMERS: &[(&str, Timer)] =
         &[("loopback", Timer::Loopback), ("write", Timer::NextOp), ("retry", Timer::Retry)];
 
-    fn population(&self) -> u8 {
+    fn process_count(&self) -> u8 {
         self.cluster.node_count + self.cluster.client_count
     }
 
@@ -117,15 +117,15 @@ impl Protocol for Scripts {
         InvariantMonitor::new(&self.cluster)
     }
 
-    fn linked(&self, a: ProcessId, b: ProcessId) -> bool {
+    fn are_linked(&self, a: ProcessId, b: ProcessId) -> bool {
         model::client::are_linked(&self.clients, self.cluster.node_count, self.cluster.node_count, a, b)
     }
 
-    fn find(&self, _role: &str, _nth: u8, _processes: &[Option<ScriptsProcess>]) -> Option<ProcessId> {
+    fn find_by_role(&self, _role: &str, _nth: u8, _processes: &[Option<ScriptsProcess>]) -> Option<ProcessId> {
         None
     }
 
-    fn kind(message: &Message) -> &'static str {
+    fn message_kind(message: &Message) -> &'static str {
         match message {
             Message::Request(_) => "request",
             Message::Reply(..) => "reply",

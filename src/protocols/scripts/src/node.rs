@@ -37,7 +37,7 @@ impl Disk for DiskState {
         (self.saved, self.steps) = (Some(saved.clone()), *steps);
     }
 
-    fn lose(&mut self, (_, steps): &Self::Write) {
+    fn on_write_lost(&mut self, (_, steps): &Self::Write) {
         self.steps = *steps;
     }
 

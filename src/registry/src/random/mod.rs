@@ -10,7 +10,7 @@ use model::op::OpKind;
 use model::rng::SeededRng;
 use model::scenario::{CLOCK_DRIFT_PPM_MAX, ClientConfig};
 use model::settings::{Choice, FieldRef, Table};
-use sim::{Network, Quality, Span, Time};
+use sim::{LinkQuality, Network, Span, Time};
 
 use crate::{ProtocolConfig, Scenario};
 
@@ -26,7 +26,7 @@ pub fn scenario(name: &str, number: u64) -> Scenario {
     let nodes: u8 = rng.in_range_as_type(3, 7);
     let mut protocol = ProtocolConfig::all().find(|protocol| protocol.name() == name).expect("a protocol's name");
     protocol.randomize(rng, nodes);
-    let quality = Quality {
+    let quality = LinkQuality {
         latency: rng.random_latency(),
         loss: rng.random_share(),
         duplication: rng.random_share(),

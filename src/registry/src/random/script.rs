@@ -3,7 +3,7 @@
 use model::op::{Admin, Op, ReadMode};
 use model::rng::SeededRng;
 use model::scenario::{CLOCK_DRIFT_PPM_MAX, Scheduled};
-use sim::{Action, By, ClockChange, MsgId, Pick, ProcessId, Span, Target, Time};
+use sim::{Action, ClockChange, Initiator, MessageSelector, MsgId, ProcessId, Span, Target, Time};
 
 use crate::Scenario;
 
@@ -14,7 +14,7 @@ pub(super) fn script(scenario: &Scenario, rng: &mut SeededRng, nodes: u8) -> Vec
     let author = Author { scenario, nodes, links: links(scenario) };
     let step = |_| Scheduled {
         at: Time(rng.random_micros(scenario.until.0)),
-        by: rng.choose(&[By::Lesson, By::Reader]),
+        by: rng.choose(&[Initiator::Lesson, Initiator::Reader]),
         action: author.action(rng),
     };
     let mut script: Vec<Scheduled> = (0..ACTIONS).map(step).collect();
@@ -45,24 +45,24 @@ impl Author<'_> {
             0 => Action::Partition { groups: self.groups(rng) },
             1 => Action::PartitionOneWay { groups: self.groups(rng) },
             2 => Action::Isolate(who),
-            3 => Action::Cut { from: a.into(), to: b.into(), both },
-            4 => Action::Heal { from: a.into(), to: b.into(), both },
+            3 => Action::Cut { from: a.into(), to: b.into(), both_ways: both },
+            4 => Action::Heal { from: a.into(), to: b.into(), both_ways: both },
             5 => Action::HealAll,
-            6 | 7 => Action::Shape { from, to, both, change: rng.maybe(SeededRng::random_link_change) },
+            6 | 7 => Action::Shape { from, to, both_ways: both, change: rng.maybe(SeededRng::random_link_change) },
             8 => Action::DropMessage(self.pick(rng, from, to)),
-            9 => Action::DelayMessage { pick: self.pick(rng, from, to), by: Span(rng.random_micros(1_000_000)) },
+            9 => Action::DelayMessage { selector: self.pick(rng, from, to), delay: Span(rng.random_micros(1_000_000)) },
             10 => Action::DuplicateMessage(self.pick(rng, from, to)),
             11 => Action::Crash(who),
-            12 => Action::CrashTorn { who, kept: rng.in_range_as_type(0, 9) },
+            12 => Action::CrashTorn { target: who, kept_writes: rng.in_range_as_type(0, 9) },
             13 => Action::Restart(who),
             14 => Action::Wipe(who),
-            15 => Action::SetFsync { who, lies: rng.random_bool() },
+            15 => Action::SetFsync { target: who, is_lying: rng.random_bool() },
             16 => Action::Pause(who),
             17 => Action::Resume(who),
-            18 => Action::Slow { who, times: rng.in_range_as_type(0, 99) },
-            19 | 20 => Action::SetClock { who, change: clock(rng) },
+            18 => Action::Slow { target: who, ms_per_input: rng.in_range_as_type(0, 99) },
+            19 | 20 => Action::SetClock { target: who, change: clock(rng) },
             21 if !protocol.early_fireable_timers().is_empty() => {
-                Action::Expire { who, timer: rng.choose(protocol.early_fireable_timers()).to_owned() }
+                Action::Expire { target: who, timer: rng.choose(protocol.early_fireable_timers()).to_owned() }
             }
             _ if protocol.accepts_admin() && (clients == 0 || rng.random_bool()) => {
                 Action::Request { to: who, op: Op::Admin(self.admin(rng)) }
@@ -81,7 +81,7 @@ impl Author<'_> {
         if roles.is_empty() || rng.random_bool() {
             return rng.random_node(self.nodes).into();
         }
-        Target::Role { role: rng.choose(roles).to_owned(), nth: rng.in_range_as_type(0, 2) }
+        Target::Role { role: rng.choose(roles).to_owned(), index: rng.in_range_as_type(0, 2) }
     }
 
     fn groups(&self, rng: &mut SeededRng) -> Vec<Vec<Target>> {
@@ -89,13 +89,13 @@ impl Author<'_> {
         [0..cut, cut..self.nodes].map(|ids| ids.map(|id| ProcessId(id).into()).collect()).into()
     }
 
-    fn pick(&self, rng: &mut SeededRng, from: Option<Target>, to: Option<Target>) -> Pick {
+    fn pick(&self, rng: &mut SeededRng, from: Option<Target>, to: Option<Target>) -> MessageSelector {
         if rng.in_range(0, 3) == 0 {
-            return Pick::Id(MsgId(rng.in_range_as_type(0, 1_000)));
+            return MessageSelector::Id(MsgId(rng.in_range_as_type(0, 1_000)));
         }
         let kinds = self.scenario.protocol.message_kinds();
         let kind = if kinds.is_empty() { None } else { rng.maybe(|rng| rng.choose(kinds).to_owned()) };
-        Pick::Fitting { kind, from, to, nth: rng.in_range_as_type(0, 3) }
+        MessageSelector::Matching { kind, from, to, index: rng.in_range_as_type(0, 3) }
     }
 
     fn op(&self, rng: &mut SeededRng) -> Op {

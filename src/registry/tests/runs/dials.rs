@@ -195,8 +195,8 @@ fn each_warning_has_its_reason_and_the_usual_settings_raise_none() {
     assert_warnings(&scenario(), &cases);
     let mut drifting = scenario();
     let change = ClockChange::Drift(20_000);
-    let action = Action::SetClock { who: Target::Process(sim::ProcessId(0)), change };
-    drifting.script.push(Scheduled { at: Time(1), by: sim::By::Lesson, action });
+    let action = Action::SetClock { target: Target::Process(sim::ProcessId(0)), change };
+    drifting.script.push(Scheduled { at: Time(1), by: sim::Initiator::Lesson, action });
     set(&mut drifting, "raft.check_quorum", "true").unwrap();
     assert_eq!(warnings(&drifting), [""; 0], "without leases drift does no harm");
     set(&mut drifting, "raft.reads", "lease").unwrap();

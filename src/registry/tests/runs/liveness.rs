@@ -11,7 +11,7 @@ use protocol_raft::RaftConfig;
 #[allow(dead_code, reason = "each suite uses what it needs of it")]
 use registry::Run;
 use registry::{ProtocolConfig, Scenario};
-use sim::{Action, By, Latency, Network, ProcessId, Span, Time};
+use sim::{Action, Initiator, Latency, Network, ProcessId, Span, Time};
 
 use crate::common::{leaders, ms, target, targets};
 
@@ -67,7 +67,7 @@ fn cluster(leader: &str, mode: Mode, seed: u64, near: &str) -> Scenario {
         ..ClientConfig::idle("c1")
     };
     let clients = (0..4).map(|nth| ClientConfig { name: format!("c{nth}"), ..writer.clone() }).collect();
-    let script = vec![at(ms(0), Action::Expire { who: target(leader), timer: "election".to_owned() })];
+    let script = vec![at(ms(0), Action::Expire { target: target(leader), timer: "election".to_owned() })];
     Scenario {
         seed,
         network,
@@ -77,11 +77,11 @@ fn cluster(leader: &str, mode: Mode, seed: u64, near: &str) -> Scenario {
 }
 
 fn at(at: Time, action: Action<model::Op>) -> Scheduled {
-    Scheduled { at, by: By::Lesson, action }
+    Scheduled { at, by: Initiator::Lesson, action }
 }
 
 fn cut(a: &str, b: &str) -> Scheduled {
-    at(CUT, Action::Cut { from: target(a), to: target(b), both: true })
+    at(CUT, Action::Cut { from: target(a), to: target(b), both_ways: true })
 }
 
 /// Plays a run to its end and says how it went after the cut.
@@ -186,10 +186,10 @@ fn a_constrained_election_leaves_every_mode_without_a_leader_until_a_link_heals(
     let lag = CUT - Span(TICK.0 * 8);
     let star = vec![targets("B"), targets("C"), targets("D"), targets("E")];
     let faults = [
-        at(lag, Action::Cut { from: target("E"), to: target("A"), both: true }),
+        at(lag, Action::Cut { from: target("E"), to: target("A"), both_ways: true }),
         at(CUT, Action::Isolate(target("E"))),
         at(CUT, Action::Partition { groups: star }),
-        at(CUT + Span::from_secs(20), Action::Heal { from: target("B"), to: target("C"), both: true }),
+        at(CUT + Span::from_secs(20), Action::Heal { from: target("B"), to: target("C"), both_ways: true }),
     ];
     for mode in MODES {
         for seed in 0..SEEDS {

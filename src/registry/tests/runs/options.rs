@@ -6,7 +6,7 @@ use model::op::{Admin, OpKind, ReadMode};
 use model::scenario::{ClientConfig, MembershipAlgorithm, Scheduled};
 use model::{Op, testing};
 use protocol_raft::{Note, Raft, RaftConfig, RaftProcess, Server};
-use sim::{Action, By, EventKind, Network, ProcessId, Target, Time, Timeline};
+use sim::{Action, EventKind, Initiator, Network, ProcessId, Target, Time, Timeline};
 
 use crate::golden;
 
@@ -28,9 +28,9 @@ fn client(name: &str, every_ms: u64) -> ClientConfig {
 /// Faults for a while, and then everything is healed; `admin` is asked of leaders meanwhile, in turn.
 fn script(seed: u64, admin: &[Admin]) -> Vec<Scheduled> {
     let mut script = golden::faults(seed, FAULTS_END);
-    let by_lesson = |at, action| Scheduled { at, by: By::Lesson, action };
+    let by_lesson = |at, action| Scheduled { at, by: Initiator::Lesson, action };
     for (nth, admin) in (0..14).zip(admin.iter().cycle()) {
-        let to = Target::Role { role: "leader".into(), nth: 0 };
+        let to = Target::Role { role: "leader".into(), index: 0 };
         let at = Time(900_000 + nth * 1_000_000);
         script.push(by_lesson(at, Action::Request { to, op: Op::Admin(admin.clone()) }));
     }

@@ -120,7 +120,7 @@ fn why_an_election_leads_back_to_the_cut() {
 #[test]
 fn why_an_election_after_a_crash_leads_back_to_the_crash() {
     let mut scenario = five(3);
-    scenario.script = vec![action_at(2_000, Action::Crash(Target::Role { role: "leader".into(), nth: 0 }))];
+    scenario.script = vec![action_at(2_000, Action::Crash(Target::Role { role: "leader".into(), index: 0 }))];
     let mut run = start(&scenario);
     run.seek(ms(5_000));
     let elected = run.events(ms(2_000), ms(5_000)).into_iter().find(|event| event.text.contains("becomes leader"));
@@ -211,7 +211,7 @@ fn acting_in_the_past_starts_a_branch_that_can_be_run_again_from_its_scenario() 
     run.seek(ms(5_000));
     let hash = run.trace_hash();
     run.seek(ms(2_000));
-    let leader = Target::Role { role: "leader".into(), nth: 0 };
+    let leader = Target::Role { role: "leader".into(), index: 0 };
     run.act(Action::Crash(leader.clone())).unwrap();
     let forks: Vec<(usize, Time)> = run.branches().iter().map(|branch| (branch.parent, branch.forked_at)).collect();
     assert_eq!((run.current_branch(), forks), (1, vec![(0, Time::ZERO), (0, ms(2_000))]));
@@ -241,7 +241,7 @@ fn what_cannot_be_done_is_refused_in_words() {
         (Action::Crash(c1.clone()), "This can't be done: c1 is a client: only servers crash"),
         (Action::Request { to: target("A"), op }, "This can't be done: A is a server: ask a client"),
         (
-            Action::Crash(Target::Role { role: "leader".into(), nth: 0 }),
+            Action::Crash(Target::Role { role: "leader".into(), index: 0 }),
             "This can't be done: there is no leader at this moment",
         ),
         (Action::Crash(Target::Process(ProcessId(77))), "This can't be done: there is no process with the number 77"),

@@ -6,7 +6,9 @@ use model::view::{CauseLink, CauseStep, EventKind, LOG_CELLS_SHOWN, Status};
 use protocol_quorum::QuorumConfig;
 use protocol_raft::RaftConfig;
 use registry::{ProtocolConfig, Run, Scenario};
-use sim::{Action, By, Change, ClockChange, Latency, Pick, ProcessId, Share, Span, Target, Time};
+use sim::{
+    Action, ClockChange, Initiator, Latency, LinkOverride, MessageSelector, ProcessId, Share, Span, Target, Time,
+};
 
 use crate::common::{action_at, broken, find, first, five, leader, leaders, ms, start, target, targets, why, writer};
 
@@ -66,7 +68,11 @@ fn an_old_leader_steps_down_because_of_the_heal_that_let_a_message_through() {
     let links: Vec<_> = chain.iter().map(|step| step.link_to_cause).collect();
     assert_eq!(
         links,
-        [Some(CauseLink::MessageReceived), Some(CauseLink::LinkHealed), Some(CauseLink::ExternalAction(By::Lesson))]
+        [
+            Some(CauseLink::MessageReceived),
+            Some(CauseLink::LinkHealed),
+            Some(CauseLink::ExternalAction(Initiator::Lesson))
+        ]
     );
 }
 
@@ -77,8 +83,8 @@ fn a_heal_long_before_an_election_is_not_its_cause() {
     let link = |both| (Target::Process(a), Target::Process(b), both);
     let (from, to, both) = link(true);
     let script = vec![
-        action_at(2_000, Action::Cut { from: from.clone(), to: to.clone(), both }),
-        action_at(2_100, Action::Heal { from, to, both }),
+        action_at(2_000, Action::Cut { from: from.clone(), to: to.clone(), both_ways: both }),
+        action_at(2_100, Action::Heal { from, to, both_ways: both }),
         action_at(4_000, Action::Crash(leader())),
     ];
     let run = run_of(1, 6_000, script);
@@ -112,9 +118,9 @@ fn a_message_that_waits_leads_back_to_the_stall_of_its_receiver() {
 
 #[test]
 fn an_election_after_lost_heartbeats_says_that_it_was_chance() {
-    let lossy = Change { loss: Some(Share(700_000)), ..Change::default() };
+    let lossy = LinkOverride { loss: Some(Share(700_000)), ..LinkOverride::default() };
     let script =
-        vec![action_at(2_000, Action::Shape { from: Some(leader()), to: None, both: false, change: Some(lossy) })];
+        vec![action_at(2_000, Action::Shape { from: Some(leader()), to: None, both_ways: false, change: Some(lossy) })];
     let run = run_of(1, 6_000, script);
     let chain = why_an_election(&run, 2_000);
     leads_back(&chain, &["becomes candidate", "election timer runs out", "by chance"]);
@@ -123,9 +129,9 @@ fn an_election_after_lost_heartbeats_says_that_it_was_chance() {
 
 #[test]
 fn an_election_on_a_slow_link_leads_back_to_what_made_it_slow() {
-    let slow = Change { latency: Some(Latency::Fixed(Span::from_millis(400))), ..Change::default() };
+    let slow = LinkOverride { latency: Some(Latency::Fixed(Span::from_millis(400))), ..LinkOverride::default() };
     let script =
-        vec![action_at(2_000, Action::Shape { from: Some(leader()), to: None, both: false, change: Some(slow) })];
+        vec![action_at(2_000, Action::Shape { from: Some(leader()), to: None, both_ways: false, change: Some(slow) })];
     let run = run_of(1, 4_000, script);
     let chain = why_an_election(&run, 2_000);
     leads_back(&chain, &["becomes candidate", "election timer runs out", "The lesson changes the links from"]);
@@ -135,7 +141,7 @@ fn an_election_on_a_slow_link_leads_back_to_what_made_it_slow() {
 
 #[test]
 fn an_election_under_a_slow_leader_leads_back_to_its_slowness() {
-    let run = run_of(1, 6_000, vec![action_at(2_000, Action::Slow { who: leader(), times: 300 })]);
+    let run = run_of(1, 6_000, vec![action_at(2_000, Action::Slow { target: leader(), ms_per_input: 300 })]);
     let chain = why_an_election(&run, 2_000);
     leads_back(&chain, &["becomes candidate", "election timer runs out", "each input takes it 300 ms"]);
     assert_eq!(chain[1].link_to_cause, Some(CauseLink::SlowProcess));
@@ -152,9 +158,9 @@ fn an_election_by_a_fast_clock_leads_back_to_the_clock() {
     let config =
         RaftConfig { heartbeat_interval: Span::from_millis(140), election_timeout_range, ..RaftConfig::default() };
     scenario.protocol = ProtocolConfig::Raft(config);
-    let follower = Target::Role { role: "follower".into(), nth: 0 };
+    let follower = Target::Role { role: "follower".into(), index: 0 };
     let change = ClockChange::Drift(500_000);
-    scenario.script = vec![action_at(2_000, Action::SetClock { who: follower, change })];
+    scenario.script = vec![action_at(2_000, Action::SetClock { target: follower, change })];
     let mut run = start(&scenario);
     run.seek(ms(6_000));
     let chain = why_an_election(&run, 2_000);
@@ -165,7 +171,7 @@ fn an_election_by_a_fast_clock_leads_back_to_the_clock() {
 #[test]
 fn an_election_that_somebody_forced_leads_back_to_them() {
     let follower = ProcessId((leads(1, 2_000).0 + 1) % 5);
-    let expire = Action::Expire { who: Target::Process(follower), timer: "election".into() };
+    let expire = Action::Expire { target: Target::Process(follower), timer: "election".into() };
     let run = run_of(1, 3_000, vec![action_at(2_000, expire)]);
     let chain = why_an_election(&run, 2_000);
     leads_back(&chain, &["becomes candidate", "runs out before its time: the lesson did it", "The lesson lets"]);
@@ -174,8 +180,8 @@ fn an_election_that_somebody_forced_leads_back_to_them() {
 
 #[test]
 fn a_message_that_was_held_up_says_so_and_goes_on_to_why_it_was_sent() {
-    let pick = Pick::Fitting { kind: Some("heartbeat".into()), from: None, to: None, nth: 0 };
-    let script = vec![action_at(2_000, Action::DelayMessage { pick, by: Span::from_millis(20) })];
+    let pick = MessageSelector::Matching { kind: Some("heartbeat".into()), from: None, to: None, index: 0 };
+    let script = vec![action_at(2_000, Action::DelayMessage { selector: pick, delay: Span::from_millis(20) })];
     let mut scenario = five(1);
     scenario.clients.clear();
     // A moment at which heartbeats are on their way.
@@ -228,8 +234,8 @@ fn what_a_script_could_not_do_stands_in_the_short_account() {
 
 /// A run with every action, a dozen of each fault.
 fn everything() -> Run {
-    let heartbeat = |nth| Pick::Fitting { kind: None, from: Some(leader()), to: None, nth };
-    let worse = Change {
+    let heartbeat = |nth| MessageSelector::Matching { kind: None, from: Some(leader()), to: None, index: nth };
+    let worse = LinkOverride {
         latency: Some(Latency::LongTail { usual: Span::from_millis(10), most: Span::from_millis(80) }),
         loss: Some(Share(50_000)),
         duplication: Some(Share(50_000)),
@@ -242,30 +248,30 @@ fn everything() -> Run {
         time += 90;
     };
     for round in 0..6 {
-        act(Action::Shape { from: None, to: None, both: true, change: Some(worse) });
+        act(Action::Shape { from: None, to: None, both_ways: true, change: Some(worse) });
         act(Action::Pause(leader()));
         act(Action::Resume(target("B")));
-        act(Action::Slow { who: target("C"), times: 5 });
-        act(Action::SetClock { who: target("D"), change: ClockChange::Drift(100_000) });
-        act(Action::SetClock { who: target("D"), change: ClockChange::Step(-250_000) });
+        act(Action::Slow { target: target("C"), ms_per_input: 5 });
+        act(Action::SetClock { target: target("D"), change: ClockChange::Drift(100_000) });
+        act(Action::SetClock { target: target("D"), change: ClockChange::Step(-250_000) });
         act(Action::PartitionOneWay { groups: vec![targets("AB"), targets("CD")] });
-        act(Action::SetFsync { who: target("E"), lies: true });
+        act(Action::SetFsync { target: target("E"), is_lying: true });
         act(Action::DropMessage(heartbeat(0)));
-        act(Action::DelayMessage { pick: heartbeat(1), by: Span::from_millis(40) });
+        act(Action::DelayMessage { selector: heartbeat(1), delay: Span::from_millis(40) });
         act(Action::DuplicateMessage(heartbeat(0)));
         act(Action::HealAll);
-        act(Action::Expire { who: target("A"), timer: "election".into() });
-        act(Action::CrashTorn { who: target(["A", "B", "E"][round % 3]), kept: 1 });
+        act(Action::Expire { target: target("A"), timer: "election".into() });
+        act(Action::CrashTorn { target: target(["A", "B", "E"][round % 3]), kept_writes: 1 });
         act(Action::Wipe(target(["A", "B", "E"][round % 3])));
         act(Action::Restart(target(["A", "B", "E"][round % 3])));
         act(Action::Resume(target("A")));
         act(Action::Resume(target("C")));
         act(Action::Resume(target("D")));
         act(Action::Resume(target("E")));
-        act(Action::Slow { who: target("C"), times: 0 });
-        act(Action::SetFsync { who: target("E"), lies: false });
-        act(Action::SetClock { who: target("D"), change: ClockChange::Drift(0) });
-        act(Action::Shape { from: None, to: None, both: false, change: None });
+        act(Action::Slow { target: target("C"), ms_per_input: 0 });
+        act(Action::SetFsync { target: target("E"), is_lying: false });
+        act(Action::SetClock { target: target("D"), change: ClockChange::Drift(0) });
+        act(Action::Shape { from: None, to: None, both_ways: false, change: None });
     }
     let mut scenario = Scenario { script, ..five(1) };
     scenario.clients.push(writer("c2", Some(70)));
@@ -352,10 +358,10 @@ fn the_timeline_agrees_with_the_picture_through_stalls_and_crashes() {
 fn a_machine_is_shown_only_if_something_is_unusual_about_it() {
     let mut scenario = five(1);
     scenario.script = vec![
-        action_at(2_000, Action::SetClock { who: target("A"), change: ClockChange::Step(500_000) }),
-        action_at(2_000, Action::SetClock { who: target("A"), change: ClockChange::Drift(-1_000) }),
-        action_at(2_000, Action::SetFsync { who: target("A"), lies: true }),
-        action_at(2_000, Action::Slow { who: target("B"), times: 3 }),
+        action_at(2_000, Action::SetClock { target: target("A"), change: ClockChange::Step(500_000) }),
+        action_at(2_000, Action::SetClock { target: target("A"), change: ClockChange::Drift(-1_000) }),
+        action_at(2_000, Action::SetFsync { target: target("A"), is_lying: true }),
+        action_at(2_000, Action::Slow { target: target("B"), ms_per_input: 3 }),
         action_at(2_000, Action::Pause(target("C"))),
     ];
     let mut run = start(&scenario);

@@ -48,7 +48,7 @@ fn a_promotion_leads_back_to_what_silenced_the_primary() {
         (Action::Crash(target("A")), "crashes A"),
         (Action::Pause(target("A")), "A"),
         (cut_off_a(), "cuts A and E"),
-        (Action::Cut { from: target("A"), to: target("D"), both: false }, "cuts the link from A to D"),
+        (Action::Cut { from: target("A"), to: target("D"), both_ways: false }, "cuts the link from A to D"),
     ] {
         let run = run_with(PrimaryBackupConfig::default(), vec![action_at(2_000, action)]);
         leads_back_to(&run, promotion, end);
@@ -63,7 +63,8 @@ fn a_primary_that_degrades_leads_back_to_the_cut() {
         semi_sync_timeout: Some(Span::from_millis(300)),
         ..PrimaryBackupConfig::default()
     };
-    let cuts = ["B", "C"].map(|to| action_at(2_000, Action::Cut { from: target("A"), to: target(to), both: true }));
+    let cuts =
+        ["B", "C"].map(|to| action_at(2_000, Action::Cut { from: target("A"), to: target(to), both_ways: true }));
     let run = run_with(config, cuts.into());
     leads_back_to(&run, "A continues without backups", "The lesson cuts the link between A and");
 }

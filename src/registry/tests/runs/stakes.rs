@@ -11,7 +11,7 @@ use protocol_quorum::QuorumConfig;
 use protocol_raft::RaftConfig;
 use protocol_regions::{PartitionPolicy, ReadLocation, RegionsConfig};
 use registry::{ProtocolConfig, Run, Scenario};
-use sim::{Action, Latency, Network, Pick, ProcessId, Span, Target, Time};
+use sim::{Action, Latency, MessageSelector, Network, ProcessId, Span, Target, Time};
 
 /// A step of a script: when, in ms, and what.
 type At = (u64, Action<Op>);
@@ -99,7 +99,7 @@ fn a_retry_without_a_key_is_recorded_twice_and_told_once() {
         use_idempotency_keys: false,
         ..AppConfig::default()
     };
-    let reply = Pick::Fitting { kind: Some("reply".into()), from: None, to: None, nth: 0 };
+    let reply = MessageSelector::Matching { kind: Some("reply".into()), from: None, to: None, index: 0 };
     let pay = ask(2, Op::Append { key: "card".into(), value: "30".into() });
     let shop = scenario(ProtocolConfig::App(config), 2, 1, vec![(100, pay), (137, Action::DropMessage(reply))]);
     check(
@@ -162,7 +162,7 @@ fn each_side_of_a_cut_sells_the_things_that_it_sees() {
 #[test]
 fn a_write_that_no_majority_has_is_not_recorded() {
     let config = RaftConfig::default();
-    let script = vec![(1_000, put(3, "5")), (2_000, Action::Isolate(Target::Role { role: "leader".into(), nth: 0 }))];
+    let script = vec![(1_000, put(3, "5")), (2_000, Action::Isolate(Target::Role { role: "leader".into(), index: 0 }))];
     let cluster = scenario(ProtocolConfig::Raft(config), 3, 1, script);
     let mut run = testing::run_until(&cluster, Time(1_900_000));
     let of = ImpactQuery {

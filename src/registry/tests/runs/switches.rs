@@ -6,10 +6,10 @@ use model::scenario::Scheduled;
 use model::testing::{self, A, B};
 use protocol_raft::RaftConfig;
 use registry::{ProtocolConfig, Scenario};
-use sim::{Action, By, Change, Latency, ProcessId, Span, Target, Time};
+use sim::{Action, Initiator, Latency, LinkOverride, ProcessId, Span, Target, Time};
 
-fn shaped(change: Option<Change>) -> Action<Op> {
-    Action::Shape { from: Some(A.into()), to: None, both: false, change }
+fn shaped(change: Option<LinkOverride>) -> Action<Op> {
+    Action::Shape { from: Some(A.into()), to: None, both_ways: false, change }
 }
 
 fn write(value: &str) -> Action<Op> {
@@ -20,7 +20,7 @@ fn write(value: &str) -> Action<Op> {
 fn pressed_after(done: &[Action<Op>], acts: &[Action<Op>]) -> Vec<Option<usize>> {
     let step = |(action, second): (&Action<Op>, u64)| Scheduled {
         at: Time(second * 1_000_000),
-        by: By::Lesson,
+        by: Initiator::Lesson,
         action: action.clone(),
     };
     let client = testing::client("c1", 2_000);
@@ -38,7 +38,8 @@ fn pressed_after(done: &[Action<Op>], acts: &[Action<Op>]) -> Vec<Option<usize>>
 
 #[test]
 fn a_switch_stands_as_the_run_does() {
-    let both = |cut: bool| if cut { Action::Cut { from: A.into(), to: B.into(), both: true } } else { Action::HealAll };
+    let both =
+        |cut: bool| if cut { Action::Cut { from: A.into(), to: B.into(), both_ways: true } } else { Action::HealAll };
     let (crash, restart) = (Action::Crash(A.into()), Action::Restart(A.into()));
     let (pause, resume) = (Action::Pause(A.into()), Action::Resume(A.into()));
     assert_eq!(
@@ -53,8 +54,8 @@ fn a_switch_stands_as_the_run_does() {
 
 #[test]
 fn a_shaped_link_and_a_written_value_are_known_again() {
-    let slow = Change { latency: Some(Latency::Fixed(Span::from_millis(40))), ..Change::default() };
-    let other = Change { latency: Some(Latency::Fixed(Span::from_millis(50))), ..Change::default() };
+    let slow = LinkOverride { latency: Some(Latency::Fixed(Span::from_millis(40))), ..LinkOverride::default() };
+    let other = LinkOverride { latency: Some(Latency::Fixed(Span::from_millis(50))), ..LinkOverride::default() };
     let acts = [shaped(None), shaped(Some(slow))];
     assert_eq!(pressed_after(&[shaped(Some(slow)), shaped(Some(other))], &acts), [Some(0), Some(1), None]);
     let acts = [write("5"), write("7")];
@@ -64,7 +65,7 @@ fn a_shaped_link_and_a_written_value_are_known_again() {
 #[test]
 fn only_what_lasts_and_names_whom_it_is_about_makes_a_switch() {
     assert!(has_detectable_effect(&Action::HealAll) && has_detectable_effect(&write("1")));
-    assert!(!has_detectable_effect(&Action::Crash(Target::Role { role: "leader".into(), nth: 0 })));
+    assert!(!has_detectable_effect(&Action::Crash(Target::Role { role: "leader".into(), index: 0 })));
     assert!(
         !has_detectable_effect(&Action::Wipe(A.into()))
             && !has_detectable_effect(&Action::Request { to: A.into(), op: Op::Get { key: "x".into() } })

@@ -12,7 +12,10 @@ use protocol_raft::config::{
 };
 use protocol_raft::{InitialDisk, RaftConfig};
 use registry::{ProtocolConfig, Scenario};
-use sim::{Action, By, Change, ClockChange, Latency, Pick, ProcessId, Quality, Share, Span, Target, Time};
+use sim::{
+    Action, ClockChange, Initiator, Latency, LinkOverride, LinkQuality, MessageSelector, ProcessId, Share, Span,
+    Target, Time,
+};
 
 fn good() -> Scenario {
     let clients = vec![ClientConfig { linked_servers: vec![ProcessId(0)], ..testing::client("c1", 1_000) }];
@@ -29,7 +32,7 @@ fn refused(spoil: impl FnOnce(&mut Scenario)) -> (String, String) {
 }
 
 fn act(action: Action<Op>) -> Scheduled {
-    Scheduled { at: Time::ZERO, by: By::Lesson, action }
+    Scheduled { at: Time::ZERO, by: Initiator::Lesson, action }
 }
 
 fn process(id: u8) -> Target {
@@ -190,7 +193,7 @@ fn refused_backup(spoil: impl FnOnce(&mut Scenario, &mut protocol_backup::Primar
 fn settings_of_primary_backup_replication_are_checked() {
     let ms = Span::from_millis;
     let operated = act(Action::Request { to: process(0), op: Op::Admin(Admin::CompactLog) });
-    let expired = act(Action::Expire { who: process(0), timer: "election".into() });
+    let expired = act(Action::Expire { target: process(0), timer: "election".into() });
     for (found, place, words) in [
         (refused_backup(|scenario, _| scenario.nodes.truncate(1)), "nodes", "the last node is the monitor"),
         (refused_backup(|scenario, _| scenario.nodes[1] = "monitor".into()), "nodes[1]", "the name of a part"),
@@ -227,11 +230,12 @@ fn settings_of_primary_backup_replication_are_checked() {
 #[test]
 fn the_network_is_checked() {
     let ms = Span::from_millis;
-    let loss = |ppm| Change { loss: Some(Share(ppm)), ..Change::default() };
+    let loss = |ppm| LinkOverride { loss: Some(Share(ppm)), ..LinkOverride::default() };
     let link = |a, b, change| (ProcessId(a), ProcessId(b), change);
-    let quality = |spoil: fn(&mut Quality)| refused(move |scenario| spoil(&mut scenario.network.quality));
-    let links = |links: Vec<(ProcessId, ProcessId, Change)>| refused(move |scenario| scenario.network.links = links);
-    let slow = Change { latency: Some(Latency::Fixed(Span::ZERO)), ..Change::default() };
+    let quality = |spoil: fn(&mut LinkQuality)| refused(move |scenario| spoil(&mut scenario.network.quality));
+    let links =
+        |links: Vec<(ProcessId, ProcessId, LinkOverride)>| refused(move |scenario| scenario.network.links = links);
+    let slow = LinkOverride { latency: Some(Latency::Fixed(Span::ZERO)), ..LinkOverride::default() };
     for (found, place, words) in [
         (quality(|quality| quality.latency = Latency::Fixed(Span::ZERO)), "network.latency", "too short"),
         (quality(|quality| quality.latency = Latency::Fixed(SPAN_MAX + Span(1))), "network.latency", "too long"),
@@ -249,7 +253,7 @@ fn the_network_is_checked() {
         (links(vec![link(0, 9, loss(1))]), "network.links[0]", "no process with the number 9"),
         (links(vec![link(1, 3, loss(1))]), "network.links[0]", "no link between B and c1"),
         (links(vec![link(0, 1, loss(1)), link(0, 1, loss(2))]), "network.links[1]", "named twice"),
-        (links(vec![link(0, 1, Change::default())]), "network.links[0]", "nothing changes"),
+        (links(vec![link(0, 1, LinkOverride::default())]), "network.links[0]", "nothing changes"),
         (links(vec![link(0, 1, loss(1_000_001))]), "network.links[0].loss", "at most 100 %"),
         (links(vec![link(0, 1, slow)]), "network.links[0].latency", "too short"),
     ] {
@@ -265,8 +269,8 @@ fn the_network_is_checked() {
 fn actions_are_checked() {
     let get = || Op::Get { key: "x".into() };
     let put = |key: &str, value: &str| Op::Put { key: key.into(), value: value.into() };
-    let role = |role: &str, nth| Target::Role { role: role.into(), nth };
-    let link = |from, to| Action::Cut { from: process(from), to: process(to), both: true };
+    let role = |role: &str, nth| Target::Role { role: role.into(), index: nth };
+    let link = |from, to| Action::Cut { from: process(from), to: process(to), both_ways: true };
     let groups = |groups: &[&[u8]]| Action::Partition {
         groups: groups.iter().map(|group| group.iter().copied().map(process).collect()).collect(),
     };
@@ -275,14 +279,14 @@ fn actions_are_checked() {
         other => other,
     };
     let ask = |to, op| Action::Request { to, op };
-    let clock = |who, change| Action::SetClock { who, change };
+    let clock = |who, change| Action::SetClock { target: who, change };
     let end = |id: Option<u8>| id.map(process);
-    let shape = |from, to, change| Action::Shape { from: end(from), to: end(to), both: true, change };
-    let pick = |kind: Option<&str>, from, to| Pick::Fitting {
+    let shape = |from, to, change| Action::Shape { from: end(from), to: end(to), both_ways: true, change };
+    let pick = |kind: Option<&str>, from, to| MessageSelector::Matching {
         kind: kind.map(str::to_owned),
         from: end(from),
         to: end(to),
-        nth: 255,
+        index: 255,
     };
     let long = "x".repeat(65);
     for (action, words) in [
@@ -291,27 +295,27 @@ fn actions_are_checked() {
         (Action::Pause(process(4)), "no process with the number 4"),
         (Action::Resume(role("king", 0)), "nobody can play"),
         (Action::Wipe(process(3)), "c1 is a client"),
-        (Action::SetFsync { who: process(3), lies: true }, "c1 is a client"),
-        (Action::CrashTorn { who: process(3), kept: 1 }, "c1 is a client"),
-        (Action::CrashTorn { who: process(0), kept: TORN_WRITES_MAX + 1 }, "from 0 to 1000"),
-        (Action::Slow { who: process(4), times: 1 }, "no process"),
-        (Action::Slow { who: process(0), times: SLOWDOWN_MAX + 1 }, "from 0 to 1000"),
+        (Action::SetFsync { target: process(3), is_lying: true }, "c1 is a client"),
+        (Action::CrashTorn { target: process(3), kept_writes: 1 }, "c1 is a client"),
+        (Action::CrashTorn { target: process(0), kept_writes: TORN_WRITES_MAX + 1 }, "from 0 to 1000"),
+        (Action::Slow { target: process(4), ms_per_input: 1 }, "no process"),
+        (Action::Slow { target: process(0), ms_per_input: SLOWDOWN_MAX + 1 }, "from 0 to 1000"),
         (clock(process(4), ClockChange::Step(1)), "no process"),
         (clock(process(0), ClockChange::Step(0)), "a step of nothing"),
         (clock(process(0), ClockChange::Step(600_000_001)), "jump too far"),
         (clock(process(0), ClockChange::Step(i64::MIN)), "jump too far"),
         (clock(process(0), ClockChange::Drift(500_001)), "drift too fast"),
         (clock(process(0), ClockChange::Drift(i32::MIN)), "drift too fast"),
-        (Action::Expire { who: process(0), timer: "egg".into() }, "no timer called `egg`"),
-        (Action::Expire { who: process(4), timer: "election".into() }, "no process"),
+        (Action::Expire { target: process(0), timer: "egg".into() }, "no timer called `egg`"),
+        (Action::Expire { target: process(4), timer: "election".into() }, "no process"),
         (
-            shape(Some(1), Some(3), Some(Change { loss: Some(Share(1)), ..Change::default() })),
+            shape(Some(1), Some(3), Some(LinkOverride { loss: Some(Share(1)), ..LinkOverride::default() })),
             "no link between B and c1",
         ),
         (shape(Some(9), None, None), "no process"),
-        (shape(None, None, Some(Change::default())), "nothing changes"),
+        (shape(None, None, Some(LinkOverride::default())), "nothing changes"),
         (
-            shape(None, None, Some(Change { loss: Some(Share(1_000_001)), ..Change::default() })),
+            shape(None, None, Some(LinkOverride { loss: Some(Share(1_000_001)), ..LinkOverride::default() })),
             "loss: a share is at most",
         ),
         (
@@ -320,8 +324,8 @@ fn actions_are_checked() {
         ),
         (Action::DropMessage(pick(None, Some(9), None)), "no process"),
         (Action::DuplicateMessage(pick(None, Some(1), Some(3))), "no link between B and c1"),
-        (Action::DelayMessage { pick: pick(None, None, None), by: Span::ZERO }, "too short"),
-        (Action::DelayMessage { pick: pick(None, None, None), by: SPAN_MAX + Span(1) }, "too long"),
+        (Action::DelayMessage { selector: pick(None, None, None), delay: Span::ZERO }, "too short"),
+        (Action::DelayMessage { selector: pick(None, None, None), delay: SPAN_MAX + Span(1) }, "too long"),
         (ask(process(3), Op::Append { key: String::new(), value: "1".into() }), "the key is empty"),
         (ask(process(3), Op::Append { key: "x".into(), value: long.clone() }), "the value has to be"),
         (ask(process(3), Op::Read { key: long.clone(), mode: ReadMode::Local }), "the key has to be"),
@@ -378,22 +382,27 @@ fn the_script_is_in_order_and_within_the_run() {
 
 #[test]
 fn good_actions_are_let_through() {
-    let leader = || Target::Role { role: "leader".into(), nth: 0 };
-    let any = |kind: Option<&str>| Pick::Fitting { kind: kind.map(str::to_owned), from: None, to: None, nth: 0 };
+    let leader = || Target::Role { role: "leader".into(), index: 0 };
+    let any = |kind: Option<&str>| MessageSelector::Matching {
+        kind: kind.map(str::to_owned),
+        from: None,
+        to: None,
+        index: 0,
+    };
     let admin = |admin| Action::Request { to: leader(), op: Op::Admin(admin) };
     for action in [
         Action::Pause(process(3)),
         Action::Resume(leader()),
-        Action::Slow { who: process(3), times: SLOWDOWN_MAX },
-        Action::Slow { who: process(3), times: 0 },
-        Action::SetClock { who: process(0), change: ClockChange::Step(-600_000_000) },
-        Action::SetClock { who: process(3), change: ClockChange::Drift(0) },
-        Action::CrashTorn { who: leader(), kept: TORN_WRITES_MAX },
-        Action::Expire { who: leader(), timer: "election".into() },
-        Action::Shape { from: None, to: None, both: false, change: None },
-        Action::DropMessage(Pick::Id(sim::MsgId(u32::MAX))),
+        Action::Slow { target: process(3), ms_per_input: SLOWDOWN_MAX },
+        Action::Slow { target: process(3), ms_per_input: 0 },
+        Action::SetClock { target: process(0), change: ClockChange::Step(-600_000_000) },
+        Action::SetClock { target: process(3), change: ClockChange::Drift(0) },
+        Action::CrashTorn { target: leader(), kept_writes: TORN_WRITES_MAX },
+        Action::Expire { target: leader(), timer: "election".into() },
+        Action::Shape { from: None, to: None, both_ways: false, change: None },
+        Action::DropMessage(MessageSelector::Id(sim::MsgId(u32::MAX))),
         Action::DuplicateMessage(any(Some("AppendEntries"))),
-        Action::DelayMessage { pick: any(None), by: SPAN_MAX },
+        Action::DelayMessage { selector: any(None), delay: SPAN_MAX },
         admin(Admin::CompactLog),
         admin(Admin::TransferLeader(ProcessId(2))),
         admin(Admin::Reconfigure(vec![ProcessId(2), ProcessId(0)])),
@@ -425,7 +434,7 @@ fn every_kind_of_message_that_is_sent_can_be_picked() {
     scenario.clients[0].op_interval = Some(Span::from_millis(20));
     scenario.clients[0].linked_servers = Vec::new();
     scenario.until = Time(20_000_000);
-    let leader = || Target::Role { role: "leader".into(), nth: 0 };
+    let leader = || Target::Role { role: "leader".into(), index: 0 };
     scenario.script =
         (1..10).map(|s| Scheduled { at: Time(s * 2_000_000), ..act(Action::Isolate(leader())) }).collect();
     for (nth, scheduled) in scenario.script.iter_mut().enumerate() {

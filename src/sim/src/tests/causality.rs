@@ -10,15 +10,16 @@ use crate::{Action, Event, EventId, EventKind, ProcessId, Trace};
 /// Whether the definition has a direct edge from `a` to `b`.
 fn is_edge(a: &Event<Toy>, b: &Event<Toy>) -> bool {
     let process = |event: &Event<Toy>| match event.kind {
-        EventKind::Dropped { .. } | EventKind::Duplicated { .. } | EventKind::Waits { .. } | EventKind::Violated(_) => {
-            None
-        }
+        EventKind::Dropped { .. }
+        | EventKind::Duplicated { .. }
+        | EventKind::Queued { .. }
+        | EventKind::Violated(_) => None,
         _ => event.process,
     };
     let message = |event: &Event<Toy>| match event.kind {
         EventKind::Sent { id, .. }
         | EventKind::Delayed { id, .. }
-        | EventKind::Waits { id, .. }
+        | EventKind::Queued { id, .. }
         | EventKind::Delivered { id, .. }
         | EventKind::Dropped { id, .. } => Some(id),
         EventKind::Duplicated { copy, .. } => Some(copy),
@@ -61,7 +62,7 @@ proptest! {
         let trace = run.trace();
         let pasts = transitive_pasts(trace);
         for event in trace.iter().step_by(7) {
-            let (past, future) = (trace.past(event.id), trace.future(event.id));
+            let (past, future) = (trace.causal_past(event.id), trace.causal_future(event.id));
             for other in trace.iter() {
                 let (event_index, other_index) = (event.id.0 as usize, other.id.0 as usize);
                 prop_assert_eq!(past.contains(other.id), pasts[event_index][other_index], "{:?} before {:?}", other, event);
@@ -77,7 +78,7 @@ fn a_request_affects_other_processes_only_through_messages() {
     let run = finished_run(1, &[at(100, request(0, Op::AddSynced(1)))]);
     let trace = run.trace();
     let request = trace.iter().find(|event| matches!(event.kind, EventKind::Requested { .. })).unwrap();
-    let future = trace.future(request.id);
+    let future = trace.causal_future(request.id);
     let elsewhere = |event: &&Event<Toy>| event.process != Some(ProcessId(0)) && future.contains(event.id);
     let first = trace.iter().find(elsewhere).unwrap();
     assert!(matches!(first.kind, EventKind::Delivered { from: ProcessId(0), .. }), "{first:?}");
@@ -89,7 +90,7 @@ fn an_isolated_process_does_not_affect_the_others() {
     let run = finished_run(1, &[at(100, Action::Isolate(node(0)))]);
     let trace = run.trace();
     let last = trace.iter().rfind(|event| event.process == Some(ProcessId(1))).unwrap();
-    let past = trace.past(last.id);
+    let past = trace.causal_past(last.id);
     let is_after_isolation =
         |id: EventId| trace.get(id).is_some_and(|event| event.at > ms(110) && event.process == Some(ProcessId(0)));
     assert!(!past.is_empty() && !past.iter().any(is_after_isolation));

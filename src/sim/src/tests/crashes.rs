@@ -2,7 +2,7 @@
 
 use super::helpers::{A, at, count_events, drops, finished_run, ms, node, request, single_event, timeline};
 use super::toy::{Op, Timer, Toy};
-use crate::{Action, Event, EventKind, Loss, ProcessId, Span};
+use crate::{Action, DropReason, Event, EventKind, ProcessId, Span};
 
 #[test]
 fn a_crash_keeps_what_was_fsynced_and_loses_the_rest() {
@@ -12,12 +12,12 @@ fn a_crash_keeps_what_was_fsynced_and_loses_the_rest() {
     );
     run.seek(ms(2));
     assert_eq!(run.world().process(ProcessId(0)).map(|process| process.count), Some(107));
-    assert_eq!((run.world().disk(ProcessId(0)).0, run.world().unsynced(ProcessId(0))), (100, &[107][..]));
+    assert_eq!((run.world().disk(ProcessId(0)).0, run.world().unsynced_writes(ProcessId(0))), (100, &[107][..]));
     run.seek(ms(3));
     assert!(run.world().process(ProcessId(0)).is_none());
     assert_eq!(run.world().timers(ProcessId(0)).count(), 0);
-    assert!(run.world().unsynced(ProcessId(0)).is_empty(), "no later fsync may bring back what was lost");
-    run.act(Action::Restart(node(0))).unwrap();
+    assert!(run.world().unsynced_writes(ProcessId(0)).is_empty(), "no later fsync may bring back what was lost");
+    run.apply_action(Action::Restart(node(0))).unwrap();
     let restarted = run.world().process(ProcessId(0)).unwrap();
     assert_eq!((restarted.count, restarted.received_count), (100, 0));
     run.seek(ms(200));
@@ -46,7 +46,10 @@ fn messages_to_a_crashed_process_are_dropped_on_arrival() {
     let drops = drops(run.trace());
     assert!(drops.len() > 50);
     for (event, reason) in drops {
-        assert_eq!((reason, event.cause, event.process), (Loss::ReceiverDown, Some(crash.id), Some(ProcessId(2))));
+        assert_eq!(
+            (reason, event.cause, event.process),
+            (DropReason::ReceiverDown, Some(crash.id), Some(ProcessId(2)))
+        );
     }
 }
 
@@ -64,13 +67,13 @@ fn a_torn_crash_keeps_the_first_writes_that_were_not_fsynced() {
         let script = [
             at(1, request(0, Op::AddUnsynced(3))),
             at(2, request(0, Op::AddUnsynced(4))),
-            at(3, Action::CrashTorn { who: node(0), kept: kept_writes }),
+            at(3, Action::CrashTorn { target: node(0), kept_writes }),
         ];
         let mut run = timeline(1, &script);
         run.seek(ms(4));
         assert_eq!(run.world().disk(A).0, disk, "{kept_writes} kept");
         let crash = single_event(run.trace(), |event| matches!(event.kind, EventKind::Crashed { .. }));
-        assert!(matches!(crash.kind, EventKind::Crashed { kept: kept_writes, .. } if kept_writes == recorded));
+        assert!(matches!(crash.kind, EventKind::Crashed { kept_writes, .. } if kept_writes == recorded));
     }
 }
 
@@ -98,7 +101,7 @@ fn a_wiped_disk_is_empty() {
 
 #[test]
 fn writes_stay_unsynced_until_fsync_stops_lying() {
-    let set_lying = |is_lying| Action::SetFsync { who: node(0), lies: is_lying };
+    let set_lying = |is_lying| Action::SetFsync { target: node(0), is_lying };
     let mut run = timeline(
         1,
         &[
@@ -109,12 +112,12 @@ fn writes_stay_unsynced_until_fsync_stops_lying() {
         ],
     );
     run.seek(ms(3));
-    assert_eq!((run.world().disk(A).0, run.world().unsynced(A)), (0, &[3][..]));
+    assert_eq!((run.world().disk(A).0, run.world().unsynced_writes(A)), (0, &[3][..]));
     run.seek(ms(4));
-    assert_eq!((run.world().disk(A).0, run.world().unsynced(A)), (7, &[][..]));
+    assert_eq!((run.world().disk(A).0, run.world().unsynced_writes(A)), (7, &[][..]));
     run.seek(ms(2));
-    run.act(Action::Crash(node(0))).unwrap();
-    run.act(Action::Restart(node(0))).unwrap();
+    run.apply_action(Action::Crash(node(0))).unwrap();
+    run.apply_action(Action::Restart(node(0))).unwrap();
     assert_eq!(run.world().process(A).unwrap().count, 0);
-    assert!(run.world().lies(A), "the setting survives a restart");
+    assert!(run.world().is_fsync_lying(A), "the setting survives a restart");
 }

@@ -2,7 +2,7 @@
 
 use super::helpers::{ScriptEntry, at, digest, finished_run, ms, node, partition, request, timeline};
 use super::toy::{Msg, Op, Timer, Toy};
-use crate::{Action, By, Change, EventKind, ProcessId, Scheduled, Share, Timeline};
+use crate::{Action, EventKind, Initiator, LinkOverride, ProcessId, Scheduled, Share, Timeline};
 
 /// Returns every random decision in a run: each message's latency and fate, and each heartbeat interval.
 fn draws(run: &Timeline<Toy>) -> std::collections::BTreeSet<String> {
@@ -10,7 +10,7 @@ fn draws(run: &Timeline<Toy>) -> std::collections::BTreeSet<String> {
         let (at, process) = (event.at, event.process);
         match &event.kind {
             EventKind::Sent { to, due, message, .. } => Some(format!("{at} {process:?} {to:?} {due} {message:?}")),
-            EventKind::Dropped { from, to, loss: reason, .. } => Some(format!("{at} {from:?} {to:?} {reason:?}")),
+            EventKind::Dropped { from, to, reason, .. } => Some(format!("{at} {from:?} {to:?} {reason:?}")),
             EventKind::Duplicated { sent, due, .. } => {
                 Some(format!("{at} copy of what was sent at {} is due {due}", run.trace().get(*sent)?.at))
             }
@@ -22,13 +22,13 @@ fn draws(run: &Timeline<Toy>) -> std::collections::BTreeSet<String> {
 }
 
 fn unreliable_network() -> ScriptEntry {
-    let change = Change {
+    let change = LinkOverride {
         loss: Some(Share(100_000)),
         duplication: Some(Share(100_000)),
         reordering: Some(Share(100_000)),
-        ..Change::default()
+        ..LinkOverride::default()
     };
-    at(0, Action::Shape { from: None, to: None, both: false, change: Some(change) })
+    at(0, Action::Shape { from: None, to: None, both_ways: false, change: Some(change) })
 }
 
 #[test]
@@ -47,7 +47,7 @@ fn an_extra_request_changes_no_other_draw_on_an_unreliable_network() {
 fn cutting_an_idle_link_changes_no_draw() {
     // Process 2 sends nothing after its crash, so its outgoing link is idle.
     let baseline = [unreliable_network(), at(300, Action::Crash(node(2)))];
-    let cut = Action::Cut { from: node(2), to: node(0), both: false };
+    let cut = Action::Cut { from: node(2), to: node(0), both_ways: false };
     let modified = [&baseline[..], &[at(500, cut), at(800, Action::HealAll)]].concat();
     for seed in 0..5 {
         assert_eq!(draws(&finished_run(seed, &baseline)), draws(&finished_run(seed, &modified)));
@@ -67,8 +67,8 @@ fn loss_and_duplication_do_not_change_latencies() {
         sent.collect::<Vec<_>>()
     };
     let share = Some(Share(300_000));
-    let change = Some(Change { loss: share, duplication: share, ..Change::default() });
-    let lossy = at(0, Action::Shape { from: None, to: None, both: false, change });
+    let change = Some(LinkOverride { loss: share, duplication: share, ..LinkOverride::default() });
+    let lossy = at(0, Action::Shape { from: None, to: None, both_ways: false, change });
     assert_eq!(pings(&finished_run(3, &[])), pings(&finished_run(3, &[lossy])));
 }
 
@@ -131,6 +131,6 @@ fn lesson_actions_come_first_in_an_instant_and_reader_actions_last() {
         let run = finished_run(5, &[entry]);
         run.trace().between(delivery_time, delivery_time).map(|event| event.kind.clone()).collect::<Vec<_>>()
     };
-    assert!(matches!(kinds(By::Lesson).first(), Some(EventKind::Crashed { .. })));
-    assert!(matches!(kinds(By::Reader).last(), Some(EventKind::Crashed { .. })));
+    assert!(matches!(kinds(Initiator::Lesson).first(), Some(EventKind::Crashed { .. })));
+    assert!(matches!(kinds(Initiator::Reader).last(), Some(EventKind::Crashed { .. })));
 }

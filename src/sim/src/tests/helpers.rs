@@ -2,8 +2,8 @@
 
 use super::toy::{Op, Toy};
 use crate::{
-    Action, By, Change, Event, EventKind, EventKindOf, Loss, Network, Pick, ProcessId, Scheduled, Span, Target, Time,
-    Timeline, Trace,
+    Action, DropReason, Event, EventKind, EventKindOf, Initiator, LinkOverride, MessageSelector, Network, ProcessId,
+    Scheduled, Span, Target, Time, Timeline, Trace,
 };
 
 pub(super) type ScriptEntry = Scheduled<Op>;
@@ -17,7 +17,7 @@ pub(super) const B: ProcessId = ProcessId(1);
 /// Starts a run of three nodes that lasts until [`END`].
 pub(super) fn timeline(seed: u64, script: &[ScriptEntry]) -> Timeline<Toy> {
     let network = Network::uniform(Span::from_millis(5), Span::from_millis(9));
-    Timeline::new(Toy { population: 3 }, seed, network, script.to_vec(), END)
+    Timeline::new(Toy { process_count: 3 }, seed, network, script.to_vec(), END)
 }
 
 /// Like [`timeline`], with the cursor at the end.
@@ -29,7 +29,7 @@ pub(super) fn finished_run(seed: u64, script: &[ScriptEntry]) -> Timeline<Toy> {
 
 /// Schedules an action of the lesson.
 pub(super) fn at(ms: u64, action: Action<Op>) -> ScriptEntry {
-    Scheduled { at: Time::ZERO + Span::from_millis(ms), by: By::Lesson, action }
+    Scheduled { at: Time::ZERO + Span::from_millis(ms), by: Initiator::Lesson, action }
 }
 
 pub(super) fn ms(ms: u64) -> Time {
@@ -54,23 +54,23 @@ pub(super) fn snapshot(timeline: &Timeline<Toy>) -> String {
     use core::fmt::Write;
 
     let world = timeline.world();
-    let mut text = format!("{} {:?} {:?}\n", world.now(), world.monitor(), world.halted());
-    for id in (0..timeline.protocol().population).map(ProcessId) {
+    let mut text = format!("{} {:?} {:?}\n", world.now(), world.monitor(), world.halted_by());
+    for id in (0..timeline.protocol().process_count).map(ProcessId) {
         let timers: Vec<_> = world.timers(id).collect();
         writeln!(text, "{:?} {timers:?}", world.process(id)).unwrap();
-        writeln!(text, "{:?} {:?} {}", world.disk(id), world.unsynced(id), world.lies(id)).unwrap();
+        writeln!(text, "{:?} {:?} {}", world.disk(id), world.unsynced_writes(id), world.is_fsync_lying(id)).unwrap();
         let inbox: Vec<_> = world.inbox(id).collect();
-        writeln!(text, "{inbox:?} {} {}", world.is_paused(id), world.slowness(id)).unwrap();
-        writeln!(text, "{} {}", world.clock(id), world.wall(id)).unwrap();
+        writeln!(text, "{inbox:?} {} {}", world.is_paused(id), world.ms_per_input(id)).unwrap();
+        writeln!(text, "{} {}", world.clock(id), world.wall_clock_us(id)).unwrap();
     }
     let in_flight: Vec<_> = world.in_flight().collect();
-    writeln!(text, "{in_flight:?}\n{:?} {}", world.cuts(), world.events()).unwrap();
+    writeln!(text, "{in_flight:?}\n{:?} {}", world.cuts(), world.event_count()).unwrap();
     text
 }
 
-pub(super) fn drops(trace: &Trace<Toy>) -> Vec<(&Event<Toy>, Loss)> {
+pub(super) fn drops(trace: &Trace<Toy>) -> Vec<(&Event<Toy>, DropReason)> {
     let reason = |event| match event {
-        &Event { kind: EventKind::Dropped { loss: reason, .. }, .. } => Some((event, reason)),
+        &Event { kind: EventKind::Dropped { reason, .. }, .. } => Some((event, reason)),
         _ => None,
     };
     trace.iter().filter_map(reason).collect()
@@ -90,10 +90,10 @@ pub(super) fn count_events(run: &Timeline<Toy>, is_match: impl Fn(&EventKindOf<T
     run.trace().iter().filter(|event| is_match(&event.kind)).count()
 }
 
-pub(super) fn shape(from: u8, to: u8, change: Option<Change>) -> Action<Op> {
-    Action::Shape { from: Some(node(from)), to: Some(node(to)), both: false, change }
+pub(super) fn shape(from: u8, to: u8, change: Option<LinkOverride>) -> Action<Op> {
+    Action::Shape { from: Some(node(from)), to: Some(node(to)), both_ways: false, change }
 }
 
-pub(super) fn ping(from: u8, to: u8) -> Pick {
-    Pick::Fitting { kind: Some("ping".into()), from: Some(node(from)), to: Some(node(to)), nth: 0 }
+pub(super) fn ping(from: u8, to: u8) -> MessageSelector {
+    MessageSelector::Matching { kind: Some("ping".into()), from: Some(node(from)), to: Some(node(to)), index: 0 }
 }

@@ -5,7 +5,8 @@ use super::helpers::{
 };
 use super::toy::{Msg, Op, Toy};
 use crate::{
-    Action, By, Change, Event, EventKind, Latency, Loss, Network, ProcessId, Quality, Share, Span, Time, Timeline,
+    Action, DropReason, Event, EventKind, Initiator, Latency, LinkOverride, LinkQuality, Network, ProcessId, Share,
+    Span, Time, Timeline,
 };
 
 /// Returns the latency drawn for each message on a link.
@@ -18,14 +19,14 @@ fn latencies(run: &Timeline<Toy>, from: ProcessId, to: ProcessId) -> Vec<Span> {
     sent.filter_map(latency).collect()
 }
 
-fn run_with_quality(quality: Quality) -> Timeline<Toy> {
+fn run_with_quality(quality: LinkQuality) -> Timeline<Toy> {
     let network = Network { quality, links: Vec::new() };
-    let mut run = Timeline::new(Toy { population: 3 }, 1, network, Vec::new(), Time(20_000_000));
+    let mut run = Timeline::new(Toy { process_count: 3 }, 1, network, Vec::new(), Time(20_000_000));
     run.seek(Time(20_000_000));
     run
 }
 
-fn reliable() -> Quality {
+fn reliable() -> LinkQuality {
     Network::uniform(Span::from_millis(5), Span::from_millis(9)).quality
 }
 
@@ -37,8 +38,8 @@ fn a_cut_drops_messages_in_flight_and_those_sent_later() {
     let drops = drops(run.trace());
     let (in_flight, later): (Vec<_>, Vec<_>) = drops.iter().partition(|(event, _)| event.at == ms(12));
     assert_eq!(in_flight.len(), 2, "both pings were in flight");
-    assert!(in_flight.iter().all(|&&(_, reason)| reason == Loss::CutInFlight));
-    assert!(later.len() > 20 && later.iter().all(|&&(_, reason)| reason == Loss::SentIntoCut));
+    assert!(in_flight.iter().all(|&&(_, reason)| reason == DropReason::CutInFlight));
+    assert!(later.len() > 20 && later.iter().all(|&&(_, reason)| reason == DropReason::SentIntoCut));
     for (event, _) in drops {
         assert_eq!(event.cause, Some(cut.id));
         assert!(event.at < ms(200), "nothing is lost after the heal: {event:?}");
@@ -48,7 +49,7 @@ fn a_cut_drops_messages_in_flight_and_those_sent_later() {
 
 #[test]
 fn cutting_one_direction_leaves_the_other_working() {
-    let one_way = Action::Cut { from: node(0), to: node(1), both: false };
+    let one_way = Action::Cut { from: node(0), to: node(1), both_ways: false };
     let mut run = timeline(1, &[at(50, one_way)]);
     run.seek(ms(500));
     let (a, b) = (ProcessId(0), ProcessId(1));
@@ -64,8 +65,8 @@ fn cutting_one_direction_leaves_the_other_working() {
 
 #[test]
 fn a_cut_is_listed_until_all_of_its_links_are_healed() {
-    let cut = |from, to| Action::Cut { from: node(from), to: node(to), both: true };
-    let heal = |from, to| Action::Heal { from: node(from), to: node(to), both: true };
+    let cut = |from, to| Action::Cut { from: node(from), to: node(to), both_ways: true };
+    let heal = |from, to| Action::Heal { from: node(from), to: node(to), both_ways: true };
     let mut run =
         timeline(1, &[at(10, cut(0, 1)), at(20, Action::Isolate(node(0))), at(30, heal(0, 1)), at(40, heal(2, 0))]);
     let links_per_cut = |run: &Timeline<Toy>| run.world().cuts().iter().map(|cut| cut.links.len()).collect::<Vec<_>>();
@@ -83,7 +84,7 @@ fn a_message_without_a_link_is_dropped() {
     for unlinked in [0, 3, 255] {
         let run = finished_run(1, &[at(10, request(0, Op::Ping(ProcessId(unlinked))))]);
         let drops = drops(run.trace());
-        assert_eq!(drops.iter().map(|&(_, reason)| reason).collect::<Vec<_>>(), [Loss::NoLink]);
+        assert_eq!(drops.iter().map(|&(_, reason)| reason).collect::<Vec<_>>(), [DropReason::NoLink]);
     }
 }
 
@@ -126,7 +127,7 @@ fn a_one_way_partition_cuts_one_direction_only() {
 fn a_long_tail_doubles_one_time_in_four() {
     let usual = Span::from_millis(1);
     let latency = Latency::LongTail { usual, most: Span::from_millis(50) };
-    let run = run_with_quality(Quality { latency, ..reliable() });
+    let run = run_with_quality(LinkQuality { latency, ..reliable() });
     let spans: Vec<Span> = run
         .trace()
         .iter()
@@ -152,11 +153,11 @@ fn a_long_tail_doubles_one_time_in_four() {
 
 #[test]
 fn loss_and_duplication_occur_at_their_configured_rates() {
-    let run = run_with_quality(Quality { loss: Share(100_000), duplication: Share(200_000), ..reliable() });
+    let run = run_with_quality(LinkQuality { loss: Share(100_000), duplication: Share(200_000), ..reliable() });
     let sent = count_events(&run, |kind| matches!(kind, EventKind::Sent { .. }));
     let lost = drops(run.trace());
     assert!((90..110).contains(&(lost.len() * 1_000 / sent)), "{} of {sent}", lost.len());
-    assert!(lost.iter().all(|(event, reason)| *reason == Loss::Chance
+    assert!(lost.iter().all(|(event, reason)| *reason == DropReason::Random
         && matches!(run.trace().get(event.cause.unwrap()).unwrap().kind, EventKind::Sent { .. })));
     let duplicated = count_events(&run, |kind| matches!(kind, EventKind::Duplicated { by: None, .. }));
     assert!(
@@ -169,7 +170,7 @@ fn loss_and_duplication_occur_at_their_configured_rates() {
 fn reordering_holds_some_messages_back_for_their_latency_and_changes_no_other() {
     let baseline = run_with_quality(reliable());
     let spans = latencies(&baseline, A, B);
-    let reordered = latencies(&run_with_quality(Quality { reordering: Share(250_000), ..reliable() }), A, B);
+    let reordered = latencies(&run_with_quality(LinkQuality { reordering: Share(250_000), ..reliable() }), A, B);
     assert!(spans[0] == reordered[0] || reordered[0] == spans[0] + spans[0]);
     let late = reordered.iter().filter(|span| **span > Span::from_millis(9)).count() * 100 / reordered.len();
     assert!((20..31).contains(&late), "{late} %");
@@ -177,15 +178,15 @@ fn reordering_holds_some_messages_back_for_their_latency_and_changes_no_other() 
 
 #[test]
 fn a_link_returns_to_its_configured_override_after_shaping() {
-    let fixed = |ms| Change { latency: Some(Latency::Fixed(Span::from_millis(ms))), ..Change::default() };
+    let fixed = |ms| LinkOverride { latency: Some(Latency::Fixed(Span::from_millis(ms))), ..LinkOverride::default() };
     let network = Network { quality: reliable(), links: vec![(A, B, fixed(1))] };
     let script = vec![at(500, shape(0, 1, Some(fixed(40)))), at(1_000, shape(0, 1, None))];
-    let mut run = Timeline::new(Toy { population: 3 }, 1, network, script, END);
+    let mut run = Timeline::new(Toy { process_count: 3 }, 1, network, script, END);
     let mut seen = Vec::new();
     for moment in [400, 900, 1_400] {
         run.seek(ms(moment));
-        seen.push(run.world().quality(A, B).latency);
-        assert_eq!(run.world().quality(B, A), reliable(), "the other direction is unchanged");
+        seen.push(run.world().link_quality(A, B).latency);
+        assert_eq!(run.world().link_quality(B, A), reliable(), "the other direction is unchanged");
     }
     assert_eq!(seen, [1, 40, 1].map(|ms| Latency::Fixed(Span::from_millis(ms))));
     let spans = latencies(&run, A, B);
@@ -198,7 +199,7 @@ fn a_selected_message_is_dropped() {
     let run = finished_run(1, &[at(10, request(0, Op::PingAll)), at(11, Action::DropMessage(ping(0, 1)))]);
     let drops = drops(run.trace());
     let [(event, reason)] = drops[..] else { panic!("{drops:?}") };
-    assert_eq!((reason, event.at, event.cause), (Loss::Picked(By::Lesson), ms(11), None));
+    assert_eq!((reason, event.at, event.cause), (DropReason::Injected(Initiator::Lesson), ms(11), None));
 }
 
 #[test]
@@ -206,7 +207,7 @@ fn a_selected_message_is_delayed() {
     let delay = Span::from_millis(700);
     let run = finished_run(
         1,
-        &[at(10, request(0, Op::PingAll)), at(11, Action::DelayMessage { pick: ping(0, 1), by: delay })],
+        &[at(10, request(0, Op::PingAll)), at(11, Action::DelayMessage { selector: ping(0, 1), delay })],
     );
     let delayed = single_event(run.trace(), |event| matches!(event.kind, EventKind::Delayed { .. }));
     let EventKind::Delayed { id, due, sent, .. } = delayed.kind else {
@@ -244,8 +245,8 @@ fn a_long_delayed_message_stays_in_flight_and_in_order() {
     let delay = Span::from_secs(600);
     let end = Time(60_000_000);
     let network = Network::uniform(Span::from_millis(5), Span::from_millis(9));
-    let script = vec![at(10, request(0, Op::PingAll)), at(11, Action::DelayMessage { pick: ping(0, 1), by: delay })];
-    let mut run = Timeline::new(Toy { population: 3 }, 1, network, script, end);
+    let script = vec![at(10, request(0, Op::PingAll)), at(11, Action::DelayMessage { selector: ping(0, 1), delay })];
+    let mut run = Timeline::new(Toy { process_count: 3 }, 1, network, script, end);
     run.seek(end);
     assert_eq!(run.world().in_flight().next().map(|flight| flight.due.since(end) > Span::from_secs(500)), Some(true));
     assert!(run.world().in_flight().is_sorted_by_key(|flight| flight.id));

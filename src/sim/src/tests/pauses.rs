@@ -2,8 +2,8 @@
 
 use super::helpers::{A, END, at, count_events, drops, finished_run, ms, node, request, single_event, timeline};
 use super::toy::{Op, Timer};
-use crate::world::WORK;
-use crate::{Action, EventKind, Loss, Span};
+use crate::world::SLOWDOWN_UNIT;
+use crate::{Action, DropReason, EventKind, Span};
 
 #[test]
 fn a_resumed_process_handles_its_inbox_in_order() {
@@ -14,7 +14,7 @@ fn a_resumed_process_handles_its_inbox_in_order() {
     let events_at_a = |from, to| run.trace().between(from, to).filter(|event| event.process == Some(A));
     let queued: Vec<_> = events_at_a(ms(100), ms(300))
         .filter_map(|event| match event.kind {
-            EventKind::Waits { id, .. } => Some(id),
+            EventKind::Queued { id, .. } => Some(id),
             EventKind::Paused { .. } | EventKind::Requested { .. } | EventKind::Resumed { .. } => None,
             EventKind::Delivered { .. } | EventKind::TimerFired { .. } => {
                 assert!(event.at < ms(100) || event.at >= ms(300), "{event:?}");
@@ -49,7 +49,7 @@ fn a_queued_timer_does_not_fire_if_an_earlier_input_resets_it() {
 
 #[test]
 fn a_slow_process_spends_time_on_each_input() {
-    let run = finished_run(1, &[at(100, Action::Slow { who: node(0), times: 3 })]);
+    let run = finished_run(1, &[at(100, Action::Slow { target: node(0), ms_per_input: 3 })]);
     let handled: Vec<_> = run
         .trace()
         .between(ms(110), END)
@@ -58,8 +58,8 @@ fn a_slow_process_spends_time_on_each_input() {
         .map(|event| event.at)
         .collect();
     assert!(handled.len() > 100);
-    assert!(handled.windows(2).all(|pair| pair[1].since(pair[0]) >= Span(3 * WORK.0)));
-    let queued_count = count_events(&run, |kind| matches!(kind, EventKind::Waits { .. }));
+    assert!(handled.windows(2).all(|pair| pair[1].since(pair[0]) >= Span(3 * SLOWDOWN_UNIT.0)));
+    let queued_count = count_events(&run, |kind| matches!(kind, EventKind::Queued { .. }));
     assert!(queued_count > 100, "{queued_count}");
 }
 
@@ -74,6 +74,6 @@ fn a_crash_drops_the_inbox() {
     let crash = single_event(run.trace(), |event| matches!(event.kind, EventKind::Crashed { .. })).id;
     let at_crash = drops(run.trace()).into_iter().filter(|(event, _)| event.at == ms(200));
     assert!(at_crash.clone().count() >= waiting);
-    assert!(at_crash.clone().all(|(event, reason)| reason == Loss::ReceiverDown && event.cause == Some(crash)));
+    assert!(at_crash.clone().all(|(event, reason)| reason == DropReason::ReceiverDown && event.cause == Some(crash)));
     assert!(!run.world().is_paused(A), "a crash ends the pause");
 }

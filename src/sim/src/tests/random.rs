@@ -6,13 +6,14 @@ use proptest::prelude::*;
 use super::helpers::{END, ScriptEntry, at, finished_run, ms, node, request, snapshot, timeline};
 use super::toy::{Op, Toy};
 use crate::{
-    Action, Change, ClockChange, EventKind, Latency, Loss, MsgId, Pick, ProcessId, Share, Span, Target, Time, Timeline,
+    Action, ClockChange, DropReason, EventKind, Latency, LinkOverride, MessageSelector, MsgId, ProcessId, Share, Span,
+    Target, Time, Timeline,
 };
 
 fn target() -> impl Strategy<Value = Target> {
     prop_oneof![
         4 => (0_u8..4).prop_map(node),
-        1 => (0_u8..3).prop_map(|index| Target::Role { role: "running".into(), nth: index }),
+        1 => (0_u8..3).prop_map(|index| Target::Role { role: "running".into(), index }),
     ]
 }
 
@@ -21,8 +22,8 @@ fn action() -> impl Strategy<Value = Action<Op>> {
     prop_oneof![
         vec(vec(target(), 0..3), 0..3).prop_map(|groups| Action::Partition { groups }),
         target().prop_map(Action::Isolate),
-        link().prop_map(|(from, to, both_ways)| Action::Cut { from, to, both: both_ways }),
-        link().prop_map(|(from, to, both_ways)| Action::Heal { from, to, both: both_ways }),
+        link().prop_map(|(from, to, both_ways)| Action::Cut { from, to, both_ways }),
+        link().prop_map(|(from, to, both_ways)| Action::Heal { from, to, both_ways }),
         Just(Action::HealAll),
         target().prop_map(Action::Crash),
         target().prop_map(Action::Restart),
@@ -34,27 +35,27 @@ fn action() -> impl Strategy<Value = Action<Op>> {
     ]
 }
 
-fn selector() -> impl Strategy<Value = Pick> {
+fn selector() -> impl Strategy<Value = MessageSelector> {
     let optional_target = || proptest::option::of(target());
     prop_oneof![
-        (0_u32..300).prop_map(|id| Pick::Id(MsgId(id))),
-        (optional_target(), optional_target(), 0_u8..3).prop_map(|(from, to, index)| Pick::Fitting {
+        (0_u32..300).prop_map(|id| MessageSelector::Id(MsgId(id))),
+        (optional_target(), optional_target(), 0_u8..3).prop_map(|(from, to, index)| MessageSelector::Matching {
             kind: None,
             from,
             to,
-            nth: index
+            index
         }),
     ]
 }
 
-fn change() -> impl Strategy<Value = Change> {
+fn change() -> impl Strategy<Value = LinkOverride> {
     let latency = prop_oneof![
         Just(Latency::Fixed(Span::from_millis(3))),
         Just(Latency::LongTail { usual: Span::from_millis(2), most: Span::from_millis(60) }),
     ];
     let share = || proptest::option::of((0_u32..4).prop_map(|share| Share(share * 300_000)));
     (proptest::option::of(latency), share(), share(), share())
-        .prop_map(|(latency, loss, duplication, reordering)| Change { latency, loss, duplication, reordering })
+        .prop_map(|(latency, loss, duplication, reordering)| LinkOverride { latency, loss, duplication, reordering })
 }
 
 fn fault() -> impl Strategy<Value = Action<Op>> {
@@ -62,22 +63,22 @@ fn fault() -> impl Strategy<Value = Action<Op>> {
     prop_oneof![
         vec(vec(target(), 0..3), 0..3).prop_map(|groups| Action::PartitionOneWay { groups }),
         (optional_target(), optional_target(), any::<bool>(), proptest::option::of(change()))
-            .prop_map(|(from, to, both_ways, change)| Action::Shape { from, to, both: both_ways, change }),
+            .prop_map(|(from, to, both_ways, change)| Action::Shape { from, to, both_ways, change }),
         selector().prop_map(Action::DropMessage),
         (selector(), 0_u64..30)
-            .prop_map(|(selector, ms)| Action::DelayMessage { pick: selector, by: Span::from_millis(ms) }),
+            .prop_map(|(selector, ms)| Action::DelayMessage { selector, delay: Span::from_millis(ms) }),
         selector().prop_map(Action::DuplicateMessage),
-        (target(), 0_u32..3).prop_map(|(target, kept_writes)| Action::CrashTorn { who: target, kept: kept_writes }),
+        (target(), 0_u32..3).prop_map(|(target, kept_writes)| Action::CrashTorn { target, kept_writes }),
         target().prop_map(Action::Wipe),
-        (target(), any::<bool>()).prop_map(|(target, is_lying)| Action::SetFsync { who: target, lies: is_lying }),
+        (target(), any::<bool>()).prop_map(|(target, is_lying)| Action::SetFsync { target, is_lying }),
         target().prop_map(Action::Pause),
         target().prop_map(Action::Resume),
-        (target(), 0_u16..3).prop_map(|(target, ms_per_input)| Action::Slow { who: target, times: ms_per_input }),
+        (target(), 0_u16..3).prop_map(|(target, ms_per_input)| Action::Slow { target, ms_per_input }),
         (target(), -600_000_i32..600_000)
-            .prop_map(|(target, ppm)| Action::SetClock { who: target, change: ClockChange::Drift(ppm) }),
+            .prop_map(|(target, ppm)| Action::SetClock { target, change: ClockChange::Drift(ppm) }),
         (target(), any::<i32>())
-            .prop_map(|(target, us)| Action::SetClock { who: target, change: ClockChange::Step(i64::from(us)) }),
-        target().prop_map(|target| Action::Expire { who: target, timer: "beat".into() }),
+            .prop_map(|(target, us)| Action::SetClock { target, change: ClockChange::Step(i64::from(us)) }),
+        target().prop_map(|target| Action::Expire { target, timer: "beat".into() }),
     ]
 }
 
@@ -118,16 +119,16 @@ proptest! {
             run.seek(to);
             assert_matches_fresh_run(seed, &run);
             if let Some(action) = action {
-                let before = snapshot(&run); let branch = run.current();
-                if run.act(action).is_err() {
+                let before = snapshot(&run); let branch = run.current_branch();
+                if run.apply_action(action).is_err() {
                     prop_assert_eq!(before, snapshot(&run));
-                    prop_assert_eq!(branch, run.current());
+                    prop_assert_eq!(branch, run.current_branch());
                 }
                 assert_matches_fresh_run(seed, &run);
             }
         }
         for branch in 0..run.branches().count() {
-            run.switch(branch);
+            run.switch_branch(branch);
             let recorded = run.trace().digest();
             let mut replayed = timeline(seed, run.script());
             replayed.seek(run.frontier());
@@ -156,7 +157,7 @@ proptest! {
                         | EventKind::Requested { .. }
                         | EventKind::Refused { .. }
                         | EventKind::Shaped { .. }
-                        | EventKind::Dropped { loss: Loss::Picked(_), .. }
+                        | EventKind::Dropped { reason: DropReason::Injected(_), .. }
                         | EventKind::Delayed { .. }
                         | EventKind::Duplicated { by: Some(_), .. }
                         | EventKind::Wiped { .. }
@@ -184,7 +185,7 @@ proptest! {
                     prop_assert!(due_times.insert(id, due).is_none());
                 }
                 EventKind::Delayed { id, due, .. } => prop_assert!(due_times.insert(id, due).is_some_and(|before| before <= due)),
-                EventKind::Waits { id, .. } => {
+                EventKind::Queued { id, .. } => {
                     prop_assert_eq!(due_times.remove(&id), Some(event.at));
                     queued.insert(id);
                 }

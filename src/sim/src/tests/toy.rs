@@ -8,13 +8,13 @@ use crate::{Context, Disk, Monitor, OpId, Process, ProcessId, Protocol, Span, Ti
 /// A full mesh of [`Node`]s.
 #[derive(Clone, Debug)]
 pub(crate) struct Toy {
-    pub(crate) population: u8,
+    pub(crate) process_count: u8,
 }
 
 #[derive(Clone, Debug, Hash)]
 pub(crate) struct Node {
     id: ProcessId,
-    population: u8,
+    process_count: u8,
     pub(crate) count: u64,
     pub(crate) received_count: u64,
     pub(crate) is_corrupt: bool,
@@ -75,7 +75,7 @@ pub(crate) type Ctx<'a> = Context<'a, Node>;
 
 impl Node {
     fn ping_all(&self, ctx: &mut Ctx<'_>) {
-        for to in (0..self.population).map(ProcessId).filter(|&to| to != self.id) {
+        for to in (0..self.process_count).map(ProcessId).filter(|&to| to != self.id) {
             ctx.send(to, Msg::Ping(self.count));
         }
     }
@@ -179,23 +179,30 @@ impl Protocol for Toy {
 
     const TIMERS: &[(&str, Timer)] = &[("beat", Timer::Heartbeat), ("flood", Timer::Flood)];
 
-    fn population(&self) -> u8 {
-        self.population
+    fn process_count(&self) -> u8 {
+        self.process_count
     }
 
     fn boot(&self, id: ProcessId, disk: &CounterDisk) -> Node {
-        Node { id, population: self.population, count: disk.0, received_count: 0, is_corrupt: false, request_count: 0 }
+        Node {
+            id,
+            process_count: self.process_count,
+            count: disk.0,
+            received_count: 0,
+            is_corrupt: false,
+            request_count: 0,
+        }
     }
 
     fn monitor(&self) -> CorruptionMonitor {
         CorruptionMonitor::default()
     }
 
-    fn linked(&self, _a: ProcessId, _b: ProcessId) -> bool {
+    fn are_linked(&self, _a: ProcessId, _b: ProcessId) -> bool {
         true
     }
 
-    fn kind(message: &Msg) -> &'static str {
+    fn message_kind(message: &Msg) -> &'static str {
         match message {
             Msg::Ping(_) => "ping",
             Msg::Pong(_) => "pong",
@@ -204,7 +211,7 @@ impl Protocol for Toy {
     }
 
     /// The only role is `running`.
-    fn find(&self, role: &str, index: u8, processes: &[Option<Node>]) -> Option<ProcessId> {
+    fn find_by_role(&self, role: &str, index: u8, processes: &[Option<Node>]) -> Option<ProcessId> {
         let mut running = processes.iter().flatten().map(|process| process.id).filter(|_| role == "running");
         running.nth(usize::from(index))
     }

@@ -1,7 +1,7 @@
 //! Listing, switching, naming, comparing and deleting the branches of a timeline.
 
 use super::{BRANCHES_MAX, Branch, Timeline};
-use crate::error::Refused;
+use crate::error::ActionError;
 use crate::id::EventId;
 use crate::process::Protocol;
 use crate::time::Time;
@@ -16,7 +16,7 @@ impl<P: Protocol> Timeline<P> {
         self.branches.iter().map(|branch| (branch.parent, branch.forked_at))
     }
 
-    pub fn current(&self) -> usize {
+    pub fn current_branch(&self) -> usize {
         self.current
     }
 
@@ -24,7 +24,7 @@ impl<P: Protocol> Timeline<P> {
     ///
     /// # Panics
     /// If there is no such branch.
-    pub fn switch(&mut self, branch: usize) {
+    pub fn switch_branch(&mut self, branch: usize) {
         assert!(branch < self.branches.len(), "there are {} branches", self.branches.len());
         let now = self.now();
         self.current = branch;
@@ -33,11 +33,11 @@ impl<P: Protocol> Timeline<P> {
     }
 
     /// Returns a branch's trace up to its frontier.
-    pub fn trace_of(&self, branch: usize) -> Option<&Trace<P>> {
+    pub fn branch_trace(&self, branch: usize) -> Option<&Trace<P>> {
         Some(&self.branches.get(branch)?.trace)
     }
 
-    pub fn name(&self, branch: usize) -> Option<&str> {
+    pub fn branch_name(&self, branch: usize) -> Option<&str> {
         self.branches.get(branch)?.name.as_deref()
     }
 
@@ -45,11 +45,11 @@ impl<P: Protocol> Timeline<P> {
     ///
     /// # Errors
     /// If there is no such branch, or the name is longer than [`BRANCH_NAME_MAX`].
-    pub fn set_name(&mut self, branch: usize, name: Option<String>) -> Result<(), Refused> {
+    pub fn rename_branch(&mut self, branch: usize, name: Option<String>) -> Result<(), ActionError> {
         if name.as_ref().is_some_and(|name| name.len() > BRANCH_NAME_MAX) {
-            return Err(Refused::NameTooLong);
+            return Err(ActionError::BranchNameTooLong);
         }
-        self.branches.get_mut(branch).ok_or(Refused::NoSuchBranch)?.name = name;
+        self.branches.get_mut(branch).ok_or(ActionError::NoSuchBranch)?.name = name;
         Ok(())
     }
 
@@ -57,15 +57,15 @@ impl<P: Protocol> Timeline<P> {
     ///
     /// # Errors
     /// If there is no such branch, or it is the original or the current one.
-    pub fn delete(&mut self, branch: usize) -> Result<(), Refused> {
+    pub fn delete_branch(&mut self, branch: usize) -> Result<(), ActionError> {
         if branch >= self.branches.len() {
-            return Err(Refused::NoSuchBranch);
+            return Err(ActionError::NoSuchBranch);
         }
         if branch == 0 {
-            return Err(Refused::OriginalBranch);
+            return Err(ActionError::CannotDeleteOriginalBranch);
         }
         if branch == self.current {
-            return Err(Refused::BranchInView);
+            return Err(ActionError::CannotDeleteCurrentBranch);
         }
         let Branch { parent, forked_at, .. } = self.branches.remove(branch);
         for other in &mut self.branches {
@@ -94,7 +94,7 @@ impl<P: Protocol> Timeline<P> {
         (has_event(a) || has_event(b)).then_some(id)
     }
 
-    pub(super) fn check_branch_limit(&self) -> Result<(), Refused> {
-        if self.branches.len() < BRANCHES_MAX { Ok(()) } else { Err(Refused::TooManyBranches) }
+    pub(super) fn check_branch_limit(&self) -> Result<(), ActionError> {
+        if self.branches.len() < BRANCHES_MAX { Ok(()) } else { Err(ActionError::TooManyBranches) }
     }
 }

@@ -76,7 +76,7 @@ impl<P: Protocol> Checkpoints<P> {
     pub(super) fn add(&mut self, branch: usize, world: &World<P>) -> u32 {
         let bytes = self.insert(branch, world.clone());
         self.evict_to_budget();
-        world.events().saturating_add(self.interval(bytes))
+        world.event_count().saturating_add(self.interval(bytes))
     }
 
     /// Returns a branch's latest checkpoint at or before `at`.
@@ -86,7 +86,7 @@ impl<P: Protocol> Checkpoints<P> {
             .iter()
             .filter(|checkpoint| checkpoint.branches.contains(branch) && checkpoint.world.now() <= at);
         &candidates
-            .max_by_key(|checkpoint| checkpoint.world.events())
+            .max_by_key(|checkpoint| checkpoint.world.event_count())
             .expect("the first checkpoint is at time zero")
             .world
     }
@@ -94,7 +94,7 @@ impl<P: Protocol> Checkpoints<P> {
     /// Shares the parent's checkpoints up to the fork with a new branch.
     pub(super) fn fork(&mut self, parent: usize, branch: usize, events: u32) {
         for checkpoint in &mut self.entries {
-            if checkpoint.branches.contains(parent) && checkpoint.world.events() <= events {
+            if checkpoint.branches.contains(parent) && checkpoint.world.event_count() <= events {
                 checkpoint.branches = checkpoint.branches.with(branch);
             }
         }
@@ -131,7 +131,7 @@ impl<P: Protocol> Checkpoints<P> {
             .entries
             .iter()
             .filter(|checkpoint| checkpoint.branches.contains(branch))
-            .map(|checkpoint| checkpoint.world.events())
+            .map(|checkpoint| checkpoint.world.event_count())
             .collect();
         events.sort_unstable();
         events
@@ -155,15 +155,15 @@ impl<P: Protocol> Checkpoints<P> {
     /// Picks the checkpoint whose gap to its predecessor is smallest relative to its age, so that checkpoints thin out
     /// towards the past. Never picks the first or the newest.
     fn eviction_candidate(&self) -> Option<usize> {
-        let newest = self.entries.last()?.world.events();
+        let newest = self.entries.last()?.world.event_count();
         let score = |index: usize| {
             let checkpoint = &self.entries[index];
-            let events = checkpoint.world.events();
+            let events = checkpoint.world.event_count();
             let previous = self.entries[..index]
                 .iter()
                 .rev()
-                .find(|other| other.branches.intersects(checkpoint.branches) && other.world.events() <= events);
-            let gap = events - previous.map_or(0, |previous| previous.world.events());
+                .find(|other| other.branches.intersects(checkpoint.branches) && other.world.event_count() <= events);
+            let gap = events - previous.map_or(0, |previous| previous.world.event_count());
             (u64::from(gap), u64::from(newest.abs_diff(events)) + 1)
         };
         // Compare the fractions gap / age by cross-multiplying.

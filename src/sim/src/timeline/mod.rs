@@ -7,12 +7,12 @@
 mod branches;
 mod checkpoints;
 
-use crate::action::{Action, By, Scheduled, sort_script};
-use crate::error::Refused;
+use crate::action::{Action, Initiator, Scheduled, sort_script};
+use crate::error::ActionError;
 use crate::id::EventId;
 use crate::network::Network;
 use crate::process::{OpOf, Protocol};
-use crate::rng::Chance;
+use crate::rng::KeyedRng;
 use crate::time::{Span, Time};
 use crate::trace::Trace;
 use crate::world::{Setup, World};
@@ -58,7 +58,7 @@ impl<P: Protocol> Timeline<P> {
     /// If the protocol has more than [`crate::limits::PROCESSES_MAX`] processes.
     pub fn new(protocol: P, seed: u64, network: Network, script: Vec<Scheduled<OpOf<P>>>, end: Time) -> Self {
         let script = sort_script(script);
-        let setup = Setup { protocol, rng: Chance::new(seed), network };
+        let setup = Setup { protocol, rng: KeyedRng::new(seed), network };
         let mut trace = Trace::new();
         let frontier_world = World::new(&setup, &mut trace);
         let mut checkpoints = Checkpoints::new(frontier_world.clone());
@@ -68,7 +68,7 @@ impl<P: Protocol> Timeline<P> {
             forked_at: Time::ZERO,
             script: script.clone(),
             trace,
-            next_checkpoint: frontier_world.events() + CHECKPOINT_INTERVAL_MIN,
+            next_checkpoint: frontier_world.event_count() + CHECKPOINT_INTERVAL_MIN,
             frontier_world,
         };
         root.run_to(&setup, Time::ZERO, 0, &mut checkpoints);
@@ -79,7 +79,7 @@ impl<P: Protocol> Timeline<P> {
     pub fn limit_checkpoints(&mut self, bytes_max: usize, interval_min: u32) {
         self.checkpoints.set_limits(bytes_max, interval_min);
         for branch in &mut self.branches {
-            branch.next_checkpoint = branch.frontier_world.events().saturating_add(interval_min);
+            branch.next_checkpoint = branch.frontier_world.event_count().saturating_add(interval_min);
         }
     }
 
@@ -111,7 +111,7 @@ impl<P: Protocol> Timeline<P> {
         self.past_world.as_ref().unwrap_or(&self.branch().frontier_world)
     }
 
-    pub fn tip(&self) -> &World<P> {
+    pub fn frontier_world(&self) -> &World<P> {
         &self.branch().frontier_world
     }
 
@@ -151,11 +151,11 @@ impl<P: Protocol> Timeline<P> {
         let branch = self.branch();
         let earlier = at - Span(1);
         let mut world = World::clone(self.checkpoints.latest_until(self.current, earlier));
-        let mut trace = branch.trace.prefix(world.events() as usize);
+        let mut trace = branch.trace.prefix(world.event_count() as usize);
         while at > earlier && world.run_next(&self.setup, &branch.script, earlier, &mut trace) {}
         loop {
             let before = world.clone();
-            if !world.run_next(&self.setup, &branch.script, at, &mut trace) || world.events() > event.0 {
+            if !world.run_next(&self.setup, &branch.script, at, &mut trace) || world.event_count() > event.0 {
                 return [before, world];
             }
         }
@@ -166,18 +166,18 @@ impl<P: Protocol> Timeline<P> {
     ///
     /// # Errors
     /// If the action isn't possible now. The timeline is then unchanged.
-    pub fn act(&mut self, action: Action<OpOf<P>>) -> Result<EventId, Refused> {
+    pub fn apply_action(&mut self, action: Action<OpOf<P>>) -> Result<EventId, ActionError> {
         self.world().check_action(&self.setup, &action)?;
         if self.now() >= self.end {
-            return Err(Refused::Ended);
+            return Err(ActionError::RunEnded);
         }
         if self.past_world.is_some() {
             self.fork()?;
         }
         let branch = &mut self.branches[self.current];
         let at = branch.frontier_world.now();
-        let event = EventId(branch.frontier_world.events());
-        branch.script.insert(branch.frontier_world.script_position(), Scheduled { at, by: By::Reader, action });
+        let event = EventId(branch.frontier_world.event_count());
+        branch.script.insert(branch.frontier_world.script_position(), Scheduled { at, by: Initiator::Reader, action });
         branch.run_to(&self.setup, at, self.current, &mut self.checkpoints);
         Ok(event)
     }
@@ -206,12 +206,12 @@ impl<P: Protocol> Timeline<P> {
     }
 
     /// Creates a branch at the cursor and switches to it.
-    fn fork(&mut self) -> Result<(), Refused> {
+    fn fork(&mut self) -> Result<(), ActionError> {
         self.check_branch_limit()?;
         let frontier_world = self.past_world.take().expect("the cursor is before the frontier");
         let parent = &self.branches[self.current];
         let forked_at = frontier_world.now();
-        let events = frontier_world.events();
+        let events = frontier_world.event_count();
         let applied = &parent.script[..frontier_world.script_position()];
         let upcoming = self.script.iter().filter(|scheduled| scheduled.at > forked_at);
         let branch = Branch {
@@ -234,7 +234,7 @@ impl<P: Protocol> Branch<P> {
     /// Simulates up to and including `to`. `index` is this branch's index in the timeline.
     fn run_to(&mut self, setup: &Setup<P>, to: Time, index: usize, checkpoints: &mut Checkpoints<P>) {
         while self.frontier_world.run_next(setup, &self.script, to, &mut self.trace) {
-            if self.frontier_world.events() >= self.next_checkpoint {
+            if self.frontier_world.event_count() >= self.next_checkpoint {
                 self.next_checkpoint = checkpoints.add(index, &self.frontier_world);
             }
         }

@@ -4,15 +4,15 @@ use super::resolve::ResolvedAction;
 use super::slot::Deadline;
 use super::step::Input;
 use super::{Setup, World};
-use crate::action::{Action, By, ClockChange, Scheduled};
-use crate::event::{EventKind, Loss};
+use crate::action::{Action, ClockChange, Initiator, Scheduled};
+use crate::event::{DropReason, EventKind};
 use crate::id::{MsgId, ProcessId};
 use crate::in_flight::InFlight;
 use crate::links::{Cut, DirectedLink};
 use crate::network::SendKey;
 use crate::process::{Disk as _, Monitor as _, OpOf, Protocol};
 use crate::queue::Task;
-use crate::rng::Purpose;
+use crate::rng::DrawPurpose;
 use crate::time::Span;
 use crate::trace::Trace;
 
@@ -24,7 +24,7 @@ impl<P: Protocol> World<P> {
             Ok(resolved) => resolved,
             Err(error) => {
                 let action = || Box::new(scheduled.action.clone());
-                self.emit(trace, None, None, || EventKind::Refused { by, action: action(), why: error });
+                self.emit(trace, None, None, || EventKind::Refused { by, action: action(), error });
                 return;
             }
         };
@@ -40,8 +40,8 @@ impl<P: Protocol> World<P> {
             }
             ResolvedAction::Drop(id) => {
                 let InFlight { from, to, sent, .. } = self.in_flight.take(id).expect("a resolved message is in flight");
-                let reason = Loss::Picked(by);
-                self.emit(trace, None, None, || EventKind::Dropped { id, from, to, sent, loss: reason });
+                let reason = DropReason::Injected(by);
+                self.emit(trace, None, None, || EventKind::Dropped { id, from, to, sent, reason });
             }
             ResolvedAction::Delay(id, delay) => self.delay(trace, by, id, delay),
             ResolvedAction::Duplicate(id) => self.inject_duplicate(setup, trace, by, id),
@@ -59,7 +59,7 @@ impl<P: Protocol> World<P> {
             }
             ResolvedAction::SetFsync { process, is_lying } => {
                 self.slots[process.index()].is_fsync_lying = is_lying;
-                self.emit(trace, Some(process), None, || EventKind::FsyncSet { by, lies: is_lying });
+                self.emit(trace, Some(process), None, || EventKind::FsyncSet { by, is_lying });
             }
             ResolvedAction::Pause(process) => {
                 self.emit(trace, Some(process), None, || EventKind::Paused { by });
@@ -70,7 +70,7 @@ impl<P: Protocol> World<P> {
                 self.set_paused(process, false);
             }
             ResolvedAction::Slow { process, ms_per_input } => {
-                self.emit(trace, Some(process), None, || EventKind::Slowed { by, times: ms_per_input });
+                self.emit(trace, Some(process), None, || EventKind::Slowed { by, ms_per_input });
                 self.slots[process.index()].ms_per_input = ms_per_input;
                 self.schedule_next_input(process);
             }
@@ -81,7 +81,7 @@ impl<P: Protocol> World<P> {
             ResolvedAction::Expire { process, timer_index } => self.expire(setup, trace, by, process, timer_index),
             ResolvedAction::Request(to) => {
                 let Action::Request { op, .. } = &scheduled.action else { unreachable!("resolved from a request") };
-                let resolved_op = P::meant(op, &|target| self.resolve_target(setup, target))
+                let resolved_op = P::resolve_roles(op, &|target| self.resolve_target(setup, target))
                     .expect("the targets were already resolved once");
                 let op = resolved_op.as_ref().unwrap_or(op);
                 let request_event = self.emit(trace, Some(to), None, || EventKind::Requested { by, op: op.clone() });
@@ -92,12 +92,12 @@ impl<P: Protocol> World<P> {
 
     fn set_paused(&mut self, process: ProcessId, is_paused: bool) {
         self.slots[process.index()].is_paused = is_paused;
-        self.monitor.pauses(self.now, process, is_paused, &self.processes);
+        self.monitor.on_pause_changed(self.now, process, is_paused, &self.processes);
         self.schedule_next_input(process);
     }
 
     /// Cuts links, and drops the messages in flight on them.
-    fn cut(&mut self, trace: &mut Trace<P>, by: By, sides: Vec<Vec<ProcessId>>, links: Vec<DirectedLink>) {
+    fn cut(&mut self, trace: &mut Trace<P>, by: Initiator, sides: Vec<Vec<ProcessId>>, links: Vec<DirectedLink>) {
         let event = self.emit(trace, None, None, || EventKind::Cut { by, sides: sides.clone(), links: links.clone() });
         self.links.cut(Cut { event, since: self.now, by, sides, links });
         let is_cut_off = |flight: &&InFlight<_>| self.links.cut_by(flight.from, flight.to).is_some();
@@ -105,12 +105,12 @@ impl<P: Protocol> World<P> {
         for id in dropped {
             let InFlight { from, to, sent, .. } =
                 self.in_flight.take(id).expect("the message was just found in flight");
-            let reason = Loss::CutInFlight;
-            self.emit(trace, None, Some(event), || EventKind::Dropped { id, from, to, sent, loss: reason });
+            let reason = DropReason::CutInFlight;
+            self.emit(trace, None, Some(event), || EventKind::Dropped { id, from, to, sent, reason });
         }
     }
 
-    fn delay(&mut self, trace: &mut Trace<P>, by: By, id: MsgId, delay: Span) {
+    fn delay(&mut self, trace: &mut Trace<P>, by: Initiator, id: MsgId, delay: Span) {
         let flight = self.in_flight.get(id).expect("a resolved message is in flight");
         let sent = flight.sent;
         let due = flight.due + delay;
@@ -120,7 +120,7 @@ impl<P: Protocol> World<P> {
         self.queue.push(key, Task::Arrival(id));
     }
 
-    fn inject_duplicate(&mut self, setup: &Setup<P>, trace: &mut Trace<P>, by: By, id: MsgId) {
+    fn inject_duplicate(&mut self, setup: &Setup<P>, trace: &mut Trace<P>, by: Initiator, id: MsgId) {
         if self.last_duplicate_at != self.now {
             self.last_duplicate_at = self.now;
             self.duplicate_count = 0;
@@ -130,17 +130,17 @@ impl<P: Protocol> World<P> {
         let send_index = self.duplicate_count;
         self.duplicate_count += 1;
         let send_key = SendKey { rng: setup.rng, from, to, at: self.now, send_index };
-        let latency = self.links.quality(from, to).draw_copy_latency(send_key, Purpose::InjectedCopyLatency);
+        let latency = self.links.quality(from, to).draw_copy_latency(send_key, DrawPurpose::InjectedCopyLatency);
         self.duplicate(trace, original, Some(by), latency);
     }
 
     /// Crashes a process. The oldest `kept_writes` of its unsynced writes still reach the disk.
-    pub(super) fn crash(&mut self, trace: &mut Trace<P>, by: By, process: ProcessId, kept_writes: u32) {
-        let crash = self.emit(trace, Some(process), None, || EventKind::Crashed { by, kept: kept_writes });
+    pub(super) fn crash(&mut self, trace: &mut Trace<P>, by: Initiator, process: ProcessId, kept_writes: u32) {
+        let crash = self.emit(trace, Some(process), None, || EventKind::Crashed { by, kept_writes });
         self.processes[process.index()] = None;
         let slot = &mut self.slots[process.index()];
         slot.sync(kept_writes as usize);
-        slot.unsynced.drain(..).for_each(|write| slot.disk.lose(&write));
+        slot.unsynced.drain(..).for_each(|write| slot.disk.on_write_lost(&write));
         slot.timers.clear();
         slot.is_paused = false;
         slot.crashed_by = Some(crash);
@@ -166,7 +166,14 @@ impl<P: Protocol> World<P> {
     }
 
     /// Fires a timer now, with the action as its cause.
-    fn expire(&mut self, setup: &Setup<P>, trace: &mut Trace<P>, by: By, process: ProcessId, timer_index: usize) {
+    fn expire(
+        &mut self,
+        setup: &Setup<P>,
+        trace: &mut Trace<P>,
+        by: Initiator,
+        process: ProcessId,
+        timer_index: usize,
+    ) {
         let timer = self.slots[process.index()].timers[timer_index].timer;
         let set_by = self.emit(trace, Some(process), None, || EventKind::Expired { by, timer });
         let key = self.queue.next_key(self.now);

@@ -4,10 +4,10 @@ use crate::time::{Span, Time};
 
 /// The largest drift in either direction, which gives 0.5 to 1.5 times the true speed. Real clocks drift by about 200
 /// ppm.
-pub const DRIFT_MAX: i32 = 500_000;
+pub const CLOCK_DRIFT_MAX_PPM: i32 = 500_000;
 
 /// The largest jump of a wall clock: one hour, as in a daylight saving mistake.
-pub const STEP_MAX: i64 = 3_600_000_000;
+pub const CLOCK_STEP_MAX_US: i64 = 3_600_000_000;
 
 const PICOS_PER_MICRO: u32 = 1_000_000;
 
@@ -57,7 +57,7 @@ impl Clock {
     }
 
     pub(super) fn set_drift(&mut self, now: Time, drift_ppm: i32) {
-        debug_assert!(drift_ppm.abs() <= DRIFT_MAX, "the drift was validated");
+        debug_assert!(drift_ppm.abs() <= CLOCK_DRIFT_MAX_PPM, "the drift was validated");
         let remainder = self.local_picos(now.since(self.base_time)) % u128::from(PICOS_PER_MICRO);
         let base_picos = u32::try_from(remainder).expect("the remainder is below a million");
         *self = Self { base_time: now, base_reading: self.read(now), base_picos, drift_ppm, ..*self };
@@ -110,7 +110,7 @@ mod tests {
 
     #[test]
     fn true_time_of_returns_the_earliest_time_with_that_reading() {
-        for drift_ppm in [-DRIFT_MAX, -333_333, -1, 0, 1, 7, 123_456, DRIFT_MAX] {
+        for drift_ppm in [-CLOCK_DRIFT_MAX_PPM, -333_333, -1, 0, 1, 7, 123_456, CLOCK_DRIFT_MAX_PPM] {
             let mut clock = Clock::default();
             clock.set_drift(Time(11), drift_ppm);
             clock.set_drift(Time(1_000), drift_ppm / 2);
@@ -125,14 +125,14 @@ mod tests {
     #[test]
     fn a_step_moves_only_the_wall_clock() {
         let mut clock = Clock::default();
-        clock.step(-STEP_MAX);
-        assert_eq!((clock.read_wall_us(Time(5)), clock.read(Time(5))), (5 - STEP_MAX, Time(5)));
+        clock.step(-CLOCK_STEP_MAX_US);
+        assert_eq!((clock.read_wall_us(Time(5)), clock.read(Time(5))), (5 - CLOCK_STEP_MAX_US, Time(5)));
     }
 
     #[test]
     fn readings_saturate_instead_of_overflowing() {
         let mut clock = Clock::default();
-        clock.set_drift(Time(1), DRIFT_MAX);
+        clock.set_drift(Time(1), CLOCK_DRIFT_MAX_PPM);
         assert_eq!((clock.read(Time(u64::MAX)), clock.read_wall_us(Time(u64::MAX))), (Time(u64::MAX), i64::MAX));
     }
 }

@@ -5,8 +5,8 @@
 
 use super::slot::QueuedInput;
 use super::step::Input;
-use super::{Setup, WORK, World};
-use crate::event::{EventKind, Loss};
+use super::{SLOWDOWN_UNIT, Setup, World};
+use crate::event::{DropReason, EventKind};
 use crate::id::{EventId, MsgId, ProcessId};
 use crate::in_flight::InFlight;
 use crate::limits::{CONGESTION_THRESHOLD, INBOX_MAX};
@@ -20,15 +20,15 @@ impl<P: Protocol> World<P> {
         let flight = self.in_flight.take(id).expect("stale tasks were skipped");
         let slot = &self.slots[flight.to.index()];
         if slot.crashed_by.is_some() {
-            self.drop_at_receiver(trace, &flight, Loss::ReceiverDown, slot.crashed_by);
+            self.drop_at_receiver(trace, &flight, DropReason::ReceiverDown, slot.crashed_by);
         } else if !slot.must_queue() {
             self.deliver(setup, trace, flight);
         } else if slot.inbox.len() >= INBOX_MAX as usize {
-            self.drop_at_receiver(trace, &flight, Loss::InboxFull, Some(flight.sent));
+            self.drop_at_receiver(trace, &flight, DropReason::InboxFull, Some(flight.sent));
         } else {
             let InFlight { from, to, sent, .. } = flight;
-            self.emit(trace, Some(to), Some(sent), || EventKind::Waits { id, from, sent });
-            self.monitor.waits(self.now, to, &flight.message, true);
+            self.emit(trace, Some(to), Some(sent), || EventKind::Queued { id, from, sent });
+            self.monitor.on_inbox_changed(self.now, to, &flight.message, true);
             self.enqueue(to, QueuedInput::Message(flight));
         }
     }
@@ -76,7 +76,7 @@ impl<P: Protocol> World<P> {
         };
         match input {
             QueuedInput::Message(flight) => {
-                self.monitor.waits(self.now, process, &flight.message, false);
+                self.monitor.on_inbox_changed(self.now, process, &flight.message, false);
                 self.deliver(setup, trace, flight);
             }
             QueuedInput::Timer(timer_index, _) => self.fire_timer(setup, trace, process, timer_index),
@@ -95,7 +95,7 @@ impl<P: Protocol> World<P> {
         if !slot.is_paused && !slot.inbox.is_empty() {
             let is_congested = self.in_flight.count() >= CONGESTION_THRESHOLD;
             let ms_per_input = slot.ms_per_input.max(u16::from(is_congested));
-            let key = self.queue.next_key(self.now + Span(WORK.0 * u64::from(ms_per_input)));
+            let key = self.queue.next_key(self.now + Span(SLOWDOWN_UNIT.0 * u64::from(ms_per_input)));
             slot.inbox_task = Some(key);
             self.queue.push(key, Task::Inbox(process));
         }
@@ -106,8 +106,8 @@ impl<P: Protocol> World<P> {
         self.slots[process.index()].inbox_task = None;
         for input in core::mem::take(&mut self.slots[process.index()].inbox) {
             if let QueuedInput::Message(flight) = input {
-                self.monitor.waits(self.now, process, &flight.message, false);
-                self.drop_at_receiver(trace, &flight, Loss::ReceiverDown, Some(crash));
+                self.monitor.on_inbox_changed(self.now, process, &flight.message, false);
+                self.drop_at_receiver(trace, &flight, DropReason::ReceiverDown, Some(crash));
             }
         }
     }
@@ -139,10 +139,10 @@ impl<P: Protocol> World<P> {
         &mut self,
         trace: &mut Trace<P>,
         flight: &InFlight<MsgOf<P>>,
-        reason: Loss,
+        reason: DropReason,
         cause: Option<EventId>,
     ) {
         let &InFlight { id, from, to, sent, .. } = flight;
-        self.emit(trace, Some(to), cause, || EventKind::Dropped { id, from, to, sent, loss: reason });
+        self.emit(trace, Some(to), cause, || EventKind::Dropped { id, from, to, sent, reason });
     }
 }

@@ -6,7 +6,7 @@ use crate::id::{EventId, ProcessId};
 use crate::in_flight::InFlight;
 use crate::limits::Limit;
 use crate::links::Cut;
-use crate::network::{Change, Quality};
+use crate::network::{LinkOverride, LinkQuality};
 use crate::process::{Disk, DiskOf, Monitor, MsgOf, Process, Protocol, TimerOf};
 use crate::time::Time;
 
@@ -42,7 +42,7 @@ impl<P: Protocol> World<P> {
     }
 
     /// Returns the writes that a crash would lose, oldest first.
-    pub fn unsynced(&self, id: ProcessId) -> &[<DiskOf<P> as Disk>::Write] {
+    pub fn unsynced_writes(&self, id: ProcessId) -> &[<DiskOf<P> as Disk>::Write] {
         &self.slots[id.index()].unsynced
     }
 
@@ -69,12 +69,12 @@ impl<P: Protocol> World<P> {
     }
 
     /// Returns the slowdown set by [`Action::Slow`](crate::Action::Slow), or 0 at full speed.
-    pub fn slowness(&self, id: ProcessId) -> u16 {
+    pub fn ms_per_input(&self, id: ProcessId) -> u16 {
         self.slots[id.index()].ms_per_input
     }
 
     /// Whether the process's fsync reports success without persisting anything.
-    pub fn lies(&self, id: ProcessId) -> bool {
+    pub fn is_fsync_lying(&self, id: ProcessId) -> bool {
         self.slots[id.index()].is_fsync_lying
     }
 
@@ -83,11 +83,11 @@ impl<P: Protocol> World<P> {
         self.slots[id.index()].clock.read(self.now)
     }
 
-    pub fn wall(&self, id: ProcessId) -> i64 {
+    pub fn wall_clock_us(&self, id: ProcessId) -> i64 {
         self.slots[id.index()].clock.read_wall_us(self.now)
     }
 
-    pub fn drift(&self, id: ProcessId) -> i32 {
+    pub fn clock_drift_ppm(&self, id: ProcessId) -> i32 {
         self.slots[id.index()].clock.drift_ppm()
     }
 
@@ -96,12 +96,12 @@ impl<P: Protocol> World<P> {
         self.slots[id.index()].queued_messages()
     }
 
-    pub fn quality(&self, from: ProcessId, to: ProcessId) -> Quality {
+    pub fn link_quality(&self, from: ProcessId, to: ProcessId) -> LinkQuality {
         self.links.quality(from, to)
     }
 
     /// Returns the difference between a link's current and initial quality, if there is one.
-    pub fn changed(&self, from: ProcessId, to: ProcessId) -> Option<Change> {
+    pub fn link_override(&self, from: ProcessId, to: ProcessId) -> Option<LinkOverride> {
         self.links.current_override((from, to))
     }
 
@@ -134,7 +134,7 @@ impl<P: Protocol> World<P> {
     }
 
     /// Returns the limit that stopped the run, if any.
-    pub fn halted(&self) -> Option<Limit> {
+    pub fn halted_by(&self) -> Option<Limit> {
         self.halted_by
     }
 
@@ -146,7 +146,7 @@ impl<P: Protocol> World<P> {
         size_of::<Self>() + processes + slots + network + self.monitor.bytes()
     }
 
-    pub fn events(&self) -> u32 {
+    pub fn event_count(&self) -> u32 {
         self.event_count
     }
 }

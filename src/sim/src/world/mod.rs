@@ -16,11 +16,11 @@ mod resolve;
 mod slot;
 mod step;
 
-pub use clock::{DRIFT_MAX, STEP_MAX};
+pub use clock::{CLOCK_DRIFT_MAX_PPM, CLOCK_STEP_MAX_US};
 pub use inspect::ArmedTimer;
 
-use crate::action::{Action, By, Scheduled};
-use crate::error::Refused;
+use crate::action::{Action, Initiator, Scheduled};
+use crate::error::ActionError;
 use crate::event::{Event, EventKind, EventKindOf};
 use crate::id::{EventId, ProcessId};
 use crate::in_flight::InFlightMessages;
@@ -29,19 +29,19 @@ use crate::links::Links;
 use crate::network::Network;
 use crate::process::{EffectOf, Monitor, MsgOf, OpOf, Protocol};
 use crate::queue::{Queue, QueueKey, Task};
-use crate::rng::Chance;
+use crate::rng::KeyedRng;
 use crate::time::{Span, Time};
 use crate::trace::Trace;
 use slot::ProcessSlot;
 
 /// The unit of `ms_per_input` in [`Action::Slow`].
-pub const WORK: Span = Span::from_millis(1);
+pub const SLOWDOWN_UNIT: Span = Span::from_millis(1);
 
 /// The parts of a run that never change, and so stay out of checkpoints.
 #[derive(Clone)]
 pub(crate) struct Setup<P: Protocol> {
     pub(crate) protocol: P,
-    pub(crate) rng: Chance,
+    pub(crate) rng: KeyedRng,
     pub(crate) network: Network,
 }
 
@@ -79,16 +79,16 @@ enum Next {
 impl<P: Protocol> World<P> {
     /// Boots and starts every process at time zero, in id order.
     pub(crate) fn new(setup: &Setup<P>, trace: &mut Trace<P>) -> Self {
-        let population = setup.protocol.population();
-        assert!(population <= PROCESSES_MAX, "a run has at most {PROCESSES_MAX} processes, not {population}");
+        let process_count = setup.protocol.process_count();
+        assert!(process_count <= PROCESSES_MAX, "a run has at most {PROCESSES_MAX} processes, not {process_count}");
         let slots: Vec<ProcessSlot<P>> =
-            (0..population).map(|id| ProcessSlot::new(setup.protocol.disk(ProcessId(id)))).collect();
+            (0..process_count).map(|id| ProcessSlot::new(setup.protocol.initial_disk(ProcessId(id)))).collect();
         let boot = |id| Some(setup.protocol.boot(ProcessId(id), &slots[usize::from(id)].disk));
         let mut world = Self {
             now: Time::ZERO,
-            processes: (0..population).map(boot).collect(),
+            processes: (0..process_count).map(boot).collect(),
             in_flight: InFlightMessages::default(),
-            links: Links::new(population, &setup.network, &|a, b| setup.protocol.linked(a, b)),
+            links: Links::new(process_count, &setup.network, &|a, b| setup.protocol.are_linked(a, b)),
             queue: Queue::default(),
             monitor: setup.protocol.monitor(),
             halted_by: None,
@@ -102,7 +102,7 @@ impl<P: Protocol> World<P> {
             violations: Vec::new(),
             slots,
         };
-        for id in (0..population).map(ProcessId) {
+        for id in (0..process_count).map(ProcessId) {
             let root = world.emit(trace, Some(id), None, || EventKind::Started);
             world.run_step(setup, trace, id, root, step::Input::Start);
         }
@@ -172,18 +172,18 @@ impl<P: Protocol> World<P> {
     }
 
     /// Checks that an action is possible now, without applying it.
-    pub(crate) fn check_action(&self, setup: &Setup<P>, action: &Action<OpOf<P>>) -> Result<(), Refused> {
+    pub(crate) fn check_action(&self, setup: &Setup<P>, action: &Action<OpOf<P>>) -> Result<(), ActionError> {
         if let Some(limit) = self.halted_by {
-            return Err(Refused::Halted(limit));
+            return Err(ActionError::Halted(limit));
         }
         self.resolve(setup, action).map(drop)
     }
 
     fn limit_reached(&self) -> Option<Limit> {
         if self.events_this_instant >= EVENTS_PER_INSTANT_MAX {
-            Some(Limit::EventsInOneInstant)
+            Some(Limit::EventsPerInstant)
         } else if self.event_count >= EVENTS_MAX {
-            Some(Limit::EventsInAll)
+            Some(Limit::TotalEvents)
         } else if self.in_flight.count() > IN_FLIGHT_MAX {
             Some(Limit::MessagesInFlight)
         } else {
@@ -198,8 +198,8 @@ impl<P: Protocol> World<P> {
         }
         let queued = self.peek_queue();
         let action_key = script.get(self.script_position).map(|scheduled| match scheduled.by {
-            By::Lesson => (scheduled.at, 0),
-            By::Reader => (scheduled.at, u64::MAX),
+            Initiator::Lesson => (scheduled.at, 0),
+            Initiator::Reader => (scheduled.at, u64::MAX),
         });
         match (action_key, queued) {
             (Some(action_key), Some((key, task))) if key < action_key => Some(Next::Queued(key, task)),

@@ -1,12 +1,12 @@
 //! Validates an action, and resolves its roles and selectors to concrete processes, links and messages.
 
-use super::{DRIFT_MAX, STEP_MAX, Setup, World};
-use crate::action::{Action, ClockChange, Pick, Target};
-use crate::error::Refused;
+use super::{CLOCK_DRIFT_MAX_PPM, CLOCK_STEP_MAX_US, Setup, World};
+use crate::action::{Action, ClockChange, MessageSelector, Target};
+use crate::error::ActionError;
 use crate::id::{MsgId, ProcessId};
 use crate::in_flight::InFlight;
 use crate::links::{DirectedLink, Links};
-use crate::network::Change;
+use crate::network::LinkOverride;
 use crate::process::{OpOf, Protocol};
 use crate::time::Span;
 
@@ -14,7 +14,7 @@ use crate::time::Span;
 pub(super) enum ResolvedAction {
     Cut { sides: Vec<Vec<ProcessId>>, links: Vec<DirectedLink> },
     Heal { links: Vec<DirectedLink> },
-    Shape { links: Vec<DirectedLink>, change: Option<Change> },
+    Shape { links: Vec<DirectedLink>, change: Option<LinkOverride> },
     Drop(MsgId),
     Delay(MsgId, Span),
     Duplicate(MsgId),
@@ -31,7 +31,7 @@ pub(super) enum ResolvedAction {
 }
 
 impl<P: Protocol> World<P> {
-    pub(super) fn resolve(&self, setup: &Setup<P>, action: &Action<OpOf<P>>) -> Result<ResolvedAction, Refused> {
+    pub(super) fn resolve(&self, setup: &Setup<P>, action: &Action<OpOf<P>>) -> Result<ResolvedAction, ActionError> {
         let find = |target: &Target| self.resolve_target(setup, target);
         let resolver = Resolver {
             links: &self.links,
@@ -44,41 +44,43 @@ impl<P: Protocol> World<P> {
             Action::Partition { groups } => resolver.partition(groups, true),
             Action::PartitionOneWay { groups } => resolver.partition(groups, false),
             Action::Isolate(target) => resolver.isolate(target),
-            Action::Cut { from, to, both: both_ways } => resolver.cut(from, to, *both_ways),
-            Action::Heal { from, to, both: both_ways } => resolver.heal(from, to, *both_ways),
+            Action::Cut { from, to, both_ways } => resolver.cut(from, to, *both_ways),
+            Action::Heal { from, to, both_ways } => resolver.heal(from, to, *both_ways),
             Action::HealAll => resolver.heal_all(),
-            Action::Shape { from, to, both: both_ways, change } => {
+            Action::Shape { from, to, both_ways, change } => {
                 resolver.shape(from.as_ref(), to.as_ref(), *both_ways, *change)
             }
             Action::DropMessage(selector) => resolver.select_message(selector).map(ResolvedAction::Drop),
-            Action::DelayMessage { pick: selector, by: delay } => {
+            Action::DelayMessage { selector, delay } => {
                 resolver.select_message(selector).map(|id| ResolvedAction::Delay(id, *delay))
             }
             Action::DuplicateMessage(selector) => resolver.select_message(selector).map(ResolvedAction::Duplicate),
             Action::Crash(target) => resolver.crash(target, 0),
-            Action::CrashTorn { who: target, kept: kept_writes } => resolver.crash(target, *kept_writes),
+            Action::CrashTorn { target, kept_writes } => resolver.crash(target, *kept_writes),
             Action::Restart(target) => resolver.require_down(target).map(ResolvedAction::Restart),
             Action::Wipe(target) => resolver.require_down(target).map(ResolvedAction::Wipe),
-            Action::SetFsync { who: target, lies: is_lying } => resolver.set_fsync(target, *is_lying),
+            Action::SetFsync { target, is_lying } => resolver.set_fsync(target, *is_lying),
             Action::Pause(target) => resolver.pause(target),
             Action::Resume(target) => resolver.resume(target),
-            Action::Slow { who: target, times: ms_per_input } => resolver.slow(target, *ms_per_input),
-            Action::SetClock { who: target, change } => resolver.set_clock(target, *change),
-            Action::Expire { who: target, timer } => self.resolve_expire(find(target)?, timer),
+            Action::Slow { target, ms_per_input } => resolver.slow(target, *ms_per_input),
+            Action::SetClock { target, change } => resolver.set_clock(target, *change),
+            Action::Expire { target, timer } => self.resolve_expire(find(target)?, timer),
             Action::Request { to, op } => {
-                P::meant(op, &find).and_then(|_| resolver.require_running(to)).map(ResolvedAction::Request)
+                P::resolve_roles(op, &find).and_then(|_| resolver.require_running(to)).map(ResolvedAction::Request)
             }
         }
     }
 
-    pub(super) fn resolve_target(&self, setup: &Setup<P>, target: &Target) -> Result<ProcessId, Refused> {
+    pub(super) fn resolve_target(&self, setup: &Setup<P>, target: &Target) -> Result<ProcessId, ActionError> {
         match target {
             Target::Process(id) if id.index() < self.processes.len() => Ok(*id),
-            Target::Process(id) => Err(Refused::NoSuchProcess(*id)),
-            Target::Role { role, nth: index } => {
-                let found =
-                    setup.protocol.find(role, *index, &self.processes).filter(|id| id.index() < self.processes.len());
-                found.ok_or_else(|| Refused::NobodyPlays { role: role.clone(), nth: *index })
+            Target::Process(id) => Err(ActionError::NoSuchProcess(*id)),
+            Target::Role { role, index } => {
+                let found = setup
+                    .protocol
+                    .find_by_role(role, *index, &self.processes)
+                    .filter(|id| id.index() < self.processes.len());
+                found.ok_or_else(|| ActionError::NoProcessWithRole { role: role.clone(), index: *index })
             }
         }
     }
@@ -87,27 +89,27 @@ impl<P: Protocol> World<P> {
         Machine {
             is_up: self.process(process).is_some(),
             is_paused: self.is_paused(process),
-            is_fsync_lying: self.lies(process),
-            ms_per_input: self.slowness(process),
-            drift_ppm: self.drift(process),
-            unsynced_count: self.unsynced(process).len(),
+            is_fsync_lying: self.is_fsync_lying(process),
+            ms_per_input: self.ms_per_input(process),
+            drift_ppm: self.clock_drift_ppm(process),
+            unsynced_count: self.unsynced_writes(process).len(),
         }
     }
 
     fn envelopes(&self) -> Vec<Envelope> {
         let mut envelopes = Vec::new();
         for &InFlight { id, from, to, ref message, .. } in self.in_flight.iter() {
-            envelopes.push(Envelope { id, from, to, kind: P::kind(message) });
+            envelopes.push(Envelope { id, from, to, kind: P::message_kind(message) });
         }
         envelopes
     }
 
-    fn resolve_expire(&self, process: ProcessId, name: &str) -> Result<ResolvedAction, Refused> {
-        let timer = P::timer_named(name).ok_or_else(|| Refused::NoSuchTimer(name.to_owned()))?;
-        self.process(process).ok_or(Refused::Down(process))?;
+    fn resolve_expire(&self, process: ProcessId, name: &str) -> Result<ResolvedAction, ActionError> {
+        let timer = P::timer_named(name).ok_or_else(|| ActionError::NoSuchTimer(name.to_owned()))?;
+        self.process(process).ok_or(ActionError::ProcessDown(process))?;
         let slot = &self.slots[process.index()];
         let armed_index = slot.find_timer(timer).filter(|&timer_index| slot.timers[timer_index].deadline.is_some());
-        let timer_index = armed_index.ok_or_else(|| Refused::TimerNotSet { who: process, timer: name.to_owned() })?;
+        let timer_index = armed_index.ok_or_else(|| ActionError::TimerNotSet { process, timer: name.to_owned() })?;
         Ok(ResolvedAction::Expire { process, timer_index })
     }
 }
@@ -133,78 +135,82 @@ struct Envelope {
 /// The rules for faults. It isn't generic, so they are compiled once for all protocols.
 struct Resolver<'a> {
     links: &'a Links,
-    find: &'a dyn Fn(&Target) -> Result<ProcessId, Refused>,
+    find: &'a dyn Fn(&Target) -> Result<ProcessId, ActionError>,
     machine: &'a dyn Fn(ProcessId) -> Machine,
     in_flight: &'a dyn Fn() -> Vec<Envelope>,
     is_in_flight: &'a dyn Fn(MsgId) -> bool,
 }
 
 impl Resolver<'_> {
-    fn require_running(&self, target: &Target) -> Result<ProcessId, Refused> {
+    fn require_running(&self, target: &Target) -> Result<ProcessId, ActionError> {
         let process = (self.find)(target)?;
-        if (self.machine)(process).is_up { Ok(process) } else { Err(Refused::Down(process)) }
+        if (self.machine)(process).is_up { Ok(process) } else { Err(ActionError::ProcessDown(process)) }
     }
 
-    fn require_down(&self, target: &Target) -> Result<ProcessId, Refused> {
+    fn require_down(&self, target: &Target) -> Result<ProcessId, ActionError> {
         let process = (self.find)(target)?;
-        if (self.machine)(process).is_up { Err(Refused::Up(process)) } else { Ok(process) }
+        if (self.machine)(process).is_up { Err(ActionError::ProcessRunning(process)) } else { Ok(process) }
     }
 
-    fn crash(&self, target: &Target, kept_writes: u32) -> Result<ResolvedAction, Refused> {
+    fn crash(&self, target: &Target, kept_writes: u32) -> Result<ResolvedAction, ActionError> {
         let process = self.require_running(target)?;
         let unsynced = u32::try_from((self.machine)(process).unsynced_count).unwrap_or(u32::MAX);
         Ok(ResolvedAction::Crash { process, kept_writes: unsynced.min(kept_writes) })
     }
 
-    fn pause(&self, target: &Target) -> Result<ResolvedAction, Refused> {
+    fn pause(&self, target: &Target) -> Result<ResolvedAction, ActionError> {
         let process = self.require_running(target)?;
         if (self.machine)(process).is_paused {
-            Err(Refused::Paused(process))
+            Err(ActionError::AlreadyPaused(process))
         } else {
             Ok(ResolvedAction::Pause(process))
         }
     }
 
-    fn resume(&self, target: &Target) -> Result<ResolvedAction, Refused> {
+    fn resume(&self, target: &Target) -> Result<ResolvedAction, ActionError> {
         let process = self.require_running(target)?;
         if (self.machine)(process).is_paused {
             Ok(ResolvedAction::Resume(process))
         } else {
-            Err(Refused::NotPaused(process))
+            Err(ActionError::NotPaused(process))
         }
     }
 
-    fn set_fsync(&self, target: &Target, is_lying: bool) -> Result<ResolvedAction, Refused> {
+    fn set_fsync(&self, target: &Target, is_lying: bool) -> Result<ResolvedAction, ActionError> {
         let process = (self.find)(target)?;
         Self::require_change(process, (self.machine)(process).is_fsync_lying, is_lying)?;
         Ok(ResolvedAction::SetFsync { process, is_lying })
     }
 
-    fn slow(&self, target: &Target, ms_per_input: u16) -> Result<ResolvedAction, Refused> {
+    fn slow(&self, target: &Target, ms_per_input: u16) -> Result<ResolvedAction, ActionError> {
         let process = (self.find)(target)?;
         Self::require_change(process, (self.machine)(process).ms_per_input, ms_per_input)?;
         Ok(ResolvedAction::Slow { process, ms_per_input })
     }
 
-    fn set_clock(&self, target: &Target, change: ClockChange) -> Result<ResolvedAction, Refused> {
+    fn set_clock(&self, target: &Target, change: ClockChange) -> Result<ResolvedAction, ActionError> {
         let process = (self.find)(target)?;
         match change {
-            ClockChange::Step(us) if us.unsigned_abs() > STEP_MAX.unsigned_abs() => Err(Refused::TooFarAStep(us)),
-            ClockChange::Drift(ppm) if ppm.unsigned_abs() > DRIFT_MAX.unsigned_abs() => Err(Refused::TooMuchDrift(ppm)),
+            ClockChange::Step(us) if us.unsigned_abs() > CLOCK_STEP_MAX_US.unsigned_abs() => {
+                Err(ActionError::ClockStepTooLarge(us))
+            }
+            ClockChange::Drift(ppm) if ppm.unsigned_abs() > CLOCK_DRIFT_MAX_PPM.unsigned_abs() => {
+                Err(ActionError::ClockDriftTooLarge(ppm))
+            }
             ClockChange::Step(us) => Self::require_change(process, 0, us),
             ClockChange::Drift(ppm) => Self::require_change(process, (self.machine)(process).drift_ppm, ppm),
         }
         .map(|()| ResolvedAction::SetClock { process, change })
     }
 
-    fn require_change<T: PartialEq + Copy>(process: ProcessId, current: T, requested: T) -> Result<(), Refused> {
-        if current == requested { Err(Refused::AsItIs(process)) } else { Ok(()) }
+    fn require_change<T: PartialEq + Copy>(process: ProcessId, current: T, requested: T) -> Result<(), ActionError> {
+        if current == requested { Err(ActionError::NoChange(process)) } else { Ok(()) }
     }
 
-    fn select_message(&self, selector: &Pick) -> Result<MsgId, Refused> {
+    fn select_message(&self, selector: &MessageSelector) -> Result<MsgId, ActionError> {
         match selector {
-            &Pick::Id(id) => (self.is_in_flight)(id).then_some(id).ok_or(Refused::NoSuchMessage(id)),
-            Pick::Fitting { kind, from, to, nth: index } => {
+            &MessageSelector::Id(id) => (self.is_in_flight)(id).then_some(id).ok_or(ActionError::NoSuchMessage(id)),
+            MessageSelector::Matching { kind, from, to, index } => {
                 let (from, to) = (self.find_optional(from.as_ref())?, self.find_optional(to.as_ref())?);
                 let mut matching = (self.in_flight)().into_iter().filter(|envelope| {
                     from.is_none_or(|from| from == envelope.from)
@@ -212,7 +218,7 @@ impl Resolver<'_> {
                         && kind.as_deref().is_none_or(|kind| kind == envelope.kind)
                 });
                 let found = matching.nth(usize::from(*index));
-                found.map(|envelope| envelope.id).ok_or(Refused::NoMessageFits { nth: *index })
+                found.map(|envelope| envelope.id).ok_or(ActionError::NoMatchingMessage { index: *index })
             }
         }
     }
@@ -223,8 +229,8 @@ impl Resolver<'_> {
         from: Option<&Target>,
         to: Option<&Target>,
         both_ways: bool,
-        change: Option<Change>,
-    ) -> Result<ResolvedAction, Refused> {
+        change: Option<LinkOverride>,
+    ) -> Result<ResolvedAction, ActionError> {
         let (from, to) = (self.find_optional(from)?, self.find_optional(to)?);
         let is_match = |a, b| from.is_none_or(|from| from == a) && to.is_none_or(|to| to == b);
         let pairs = self.ids().flat_map(|a| self.ids().map(move |b| (a, b)));
@@ -232,37 +238,37 @@ impl Resolver<'_> {
             pairs.filter(|&(a, b)| self.links.exists(a, b) && (is_match(a, b) || both_ways && is_match(b, a)));
         let links: Vec<DirectedLink> = selected.collect();
         if links.is_empty() {
-            return Err(Refused::NothingToShape);
+            return Err(ActionError::NothingToShape);
         }
-        if !links.iter().all(|&link| self.links.quality_after(link, change).is_possible()) {
-            return Err(Refused::ImpossibleQuality);
+        if !links.iter().all(|&link| self.links.quality_after(link, change).is_valid()) {
+            return Err(ActionError::InvalidLinkQuality);
         }
         Ok(ResolvedAction::Shape { links, change })
     }
 
-    fn find_optional(&self, target: Option<&Target>) -> Result<Option<ProcessId>, Refused> {
+    fn find_optional(&self, target: Option<&Target>) -> Result<Option<ProcessId>, ActionError> {
         target.map(self.find).transpose()
     }
 
     fn ids(&self) -> impl ExactSizeIterator<Item = ProcessId> + use<> {
-        (0..self.links.population()).map(ProcessId)
+        (0..self.links.process_count()).map(ProcessId)
     }
 
-    fn cut(&self, from: &Target, to: &Target, both_ways: bool) -> Result<ResolvedAction, Refused> {
+    fn cut(&self, from: &Target, to: &Target, both_ways: bool) -> Result<ResolvedAction, ActionError> {
         let (from, to) = ((self.find)(from)?, (self.find)(to)?);
         let sides = vec![vec![from], vec![to]];
         let links = self.directions(from, to, both_ways, false)?;
-        if links.is_empty() { Err(Refused::NothingToCut) } else { Ok(ResolvedAction::Cut { sides, links }) }
+        if links.is_empty() { Err(ActionError::NothingToCut) } else { Ok(ResolvedAction::Cut { sides, links }) }
     }
 
-    fn heal(&self, from: &Target, to: &Target, both_ways: bool) -> Result<ResolvedAction, Refused> {
+    fn heal(&self, from: &Target, to: &Target, both_ways: bool) -> Result<ResolvedAction, ActionError> {
         let links = self.directions((self.find)(from)?, (self.find)(to)?, both_ways, true)?;
-        if links.is_empty() { Err(Refused::NothingToHeal) } else { Ok(ResolvedAction::Heal { links }) }
+        if links.is_empty() { Err(ActionError::NothingToHeal) } else { Ok(ResolvedAction::Heal { links }) }
     }
 
-    fn heal_all(&self) -> Result<ResolvedAction, Refused> {
+    fn heal_all(&self) -> Result<ResolvedAction, ActionError> {
         let links: Vec<_> = self.links.cuts().iter().flat_map(|cut| cut.links.iter().copied()).collect();
-        if links.is_empty() { Err(Refused::NothingToHeal) } else { Ok(ResolvedAction::Heal { links }) }
+        if links.is_empty() { Err(ActionError::NothingToHeal) } else { Ok(ResolvedAction::Heal { links }) }
     }
 
     /// Returns the selected directions of a link whose state matches `is_cut`.
@@ -272,36 +278,36 @@ impl Resolver<'_> {
         to: ProcessId,
         both_ways: bool,
         is_cut: bool,
-    ) -> Result<Vec<DirectedLink>, Refused> {
+    ) -> Result<Vec<DirectedLink>, ActionError> {
         if !self.links.exists(from, to) {
-            return Err(Refused::NoLink(from, to));
+            return Err(ActionError::NoLink(from, to));
         }
         let directions = [Some((from, to)), both_ways.then_some((to, from))];
         Ok(directions.into_iter().flatten().filter(|&(a, b)| self.links.cut_by(a, b).is_some() == is_cut).collect())
     }
 
-    fn partition(&self, groups: &[Vec<Target>], both_ways: bool) -> Result<ResolvedAction, Refused> {
+    fn partition(&self, groups: &[Vec<Target>], both_ways: bool) -> Result<ResolvedAction, ActionError> {
         let sides = groups.iter().map(|group| group.iter().map(self.find).collect());
         self.separate(sides.collect::<Result<_, _>>()?, both_ways)
     }
 
-    fn isolate(&self, target: &Target) -> Result<ResolvedAction, Refused> {
+    fn isolate(&self, target: &Target) -> Result<ResolvedAction, ActionError> {
         let isolated = (self.find)(target)?;
         self.separate(vec![vec![isolated], self.ids().filter(|&id| id != isolated).collect()], true)
     }
 
     /// Cuts the working links from each side to the later sides, and with `both_ways` also those back.
-    fn separate(&self, sides: Vec<Vec<ProcessId>>, both_ways: bool) -> Result<ResolvedAction, Refused> {
+    fn separate(&self, sides: Vec<Vec<ProcessId>>, both_ways: bool) -> Result<ResolvedAction, ActionError> {
         let mut side_of = vec![None; self.ids().len()];
         for (side_index, side) in sides.iter().enumerate() {
             for &process in side {
                 if side_of[process.index()].replace(side_index).is_some_and(|other| other != side_index) {
-                    return Err(Refused::OnTwoSides(process));
+                    return Err(ActionError::OverlappingSides(process));
                 }
             }
         }
         if sides.iter().filter(|side| !side.is_empty()).count() < 2 {
-            return Err(Refused::TooFewSides);
+            return Err(ActionError::TooFewSides);
         }
         let is_separated = |a: ProcessId, b: ProcessId| match (side_of[a.index()], side_of[b.index()]) {
             (Some(a), Some(b)) => a < b || both_ways && a > b,
@@ -310,6 +316,6 @@ impl Resolver<'_> {
         let is_working = |a, b| self.links.exists(a, b) && self.links.cut_by(a, b).is_none();
         let pairs = self.ids().flat_map(|a| self.ids().map(move |b| (a, b)));
         let links: Vec<_> = pairs.filter(|&(a, b)| is_separated(a, b) && is_working(a, b)).collect();
-        if links.is_empty() { Err(Refused::NothingToCut) } else { Ok(ResolvedAction::Cut { sides, links }) }
+        if links.is_empty() { Err(ActionError::NothingToCut) } else { Ok(ResolvedAction::Cut { sides, links }) }
     }
 }

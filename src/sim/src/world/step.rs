@@ -4,8 +4,8 @@ use core::mem;
 
 use super::slot::{Deadline, ProcessSlot, TimerSlot};
 use super::{Setup, World};
-use crate::action::By;
-use crate::event::{EventKind, Loss};
+use crate::action::Initiator;
+use crate::event::{DropReason, EventKind};
 use crate::id::{EventId, MsgId, ProcessId};
 use crate::in_flight::InFlight;
 use crate::links::{DirectedLink, LinkState};
@@ -42,14 +42,14 @@ impl<P: Protocol> World<P> {
         }
         let mut ctx = Context::new(process, self.now, slot.clock.read(self.now), setup.rng, &mut effects)
             .with_wall_clock(slot.clock.read_wall_us(self.now))
-            .after_draws(slot.draw_count);
+            .with_draw_count(slot.draw_count);
         match input {
             Input::Start => state.start(&mut ctx),
             Input::Message(from, message) => state.on_message(from, message, &mut ctx),
             Input::Timer(timer) => state.on_timer(timer, &mut ctx),
             Input::Request(op) => state.on_request(op, &mut ctx),
         }
-        slot.draw_count = ctx.draws();
+        slot.draw_count = ctx.draw_count();
         let mut has_crashed = false;
         for effect in effects.drain(..) {
             has_crashed = matches!(effect, Effect::Crash);
@@ -61,7 +61,7 @@ impl<P: Protocol> World<P> {
         self.effects = effects;
         self.check_invariants(trace, process, root);
         if has_crashed {
-            self.crash(trace, By::Lesson, process, 0);
+            self.crash(trace, Initiator::Lesson, process, 0);
         }
     }
 
@@ -132,7 +132,7 @@ impl<P: Protocol> World<P> {
         let at = self.now;
         let Some(LinkState { send_index, cut, quality }) = self.links.record_send(from, to, at) else {
             let sent = self.emit(trace, Some(from), Some(root), || EventKind::Sent { id, to, due: at, message });
-            self.drop_at_sender(trace, id, (from, to), sent, root, Loss::NoLink);
+            self.drop_at_sender(trace, id, (from, to), sent, root, DropReason::NoLink);
             return;
         };
         // Every decision is drawn from this key alone, so one message's fate never affects another's.
@@ -143,9 +143,9 @@ impl<P: Protocol> World<P> {
         let sent =
             self.emit(trace, Some(from), Some(root), || EventKind::Sent { id, to, due, message: message.clone() });
         if let Some(cut) = cut {
-            self.drop_at_sender(trace, id, (from, to), sent, cut, Loss::SentIntoCut);
+            self.drop_at_sender(trace, id, (from, to), sent, cut, DropReason::SentIntoCut);
         } else if is_lost {
-            self.drop_at_sender(trace, id, (from, to), sent, sent, Loss::Chance);
+            self.drop_at_sender(trace, id, (from, to), sent, sent, DropReason::Random);
         } else {
             let flight = InFlight { id, from, to, sent_at: at, due, sent, message };
             let original = duplicate_latency.is_some().then(|| flight.clone());
@@ -161,7 +161,7 @@ impl<P: Protocol> World<P> {
         &mut self,
         trace: &mut Trace<P>,
         original: InFlight<MsgOf<P>>,
-        by: Option<By>,
+        by: Option<Initiator>,
         latency: Span,
     ) {
         let InFlight { id, from, sent, .. } = original;
@@ -191,10 +191,10 @@ impl<P: Protocol> World<P> {
         (from, to): DirectedLink,
         sent: EventId,
         cause: EventId,
-        reason: Loss,
+        reason: DropReason,
     ) {
         self.in_flight.push(id, None);
-        self.emit(trace, Some(from), Some(cause), || EventKind::Dropped { id, from, to, sent, loss: reason });
+        self.emit(trace, Some(from), Some(cause), || EventKind::Dropped { id, from, to, sent, reason });
     }
 
     /// Runs the monitor after a process's step or crash, and records any violations.

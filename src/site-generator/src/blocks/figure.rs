@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use course::LabBlock;
-use labs::{Board, Lab, LessonText, link};
+use labs::{HistoryExercise, Lab, LessonText, share_link};
 use maud::{Markup, PreEscaped, html};
 
 use crate::components::context::Context;
@@ -26,19 +26,19 @@ pub(crate) fn hero_lab(context: &Context, block: &LabBlock, buttons: &Markup) ->
 
 fn poster(context: &Context, lab: &Lab, block: &LabBlock, extras: viz::LessonMarkup<'_>) -> Result<Markup, Error> {
     let limitations = replace_subscripts(&block.leaves_out);
-    let markup = viz::LessonMarkup { control_row: &block.row, model_limitations: &limitations, ..extras };
+    let markup = viz::LessonMarkup { control_row: &block.control_row, model_limitations: &limitations, ..extras };
     let poster = context.cache.poster(&context.path, lab, &block.lesson_text, markup)?;
     Ok(html! {
         div.place {
             // Without JavaScript, a link to a moment of the run scrolls to one of these.
-            @for time in &block.linked { span id=(link::moment(&block.lab.id, *time)) {} }
+            @for time in &block.linked_moments { span id=(share_link::fragment_for_time(&block.lab.id, *time)) {} }
             (PreEscaped(poster))
         }
     })
 }
 
 /// Renders a history exercise. If a prediction asks about it first, its verdicts start out hidden.
-pub(crate) fn history_exercise(exercise: &Board, prediction_id: Option<&str>) -> Markup {
+pub(crate) fn history_exercise(exercise: &HistoryExercise, prediction_id: Option<&str>) -> Markup {
     html! { div.place { (PreEscaped(viz::render_history_figure(exercise, prediction_id))) } }
 }
 

@@ -16,8 +16,8 @@ mod worksheet;
 
 use std::collections::BTreeSet;
 
-use course::{Block, LabBlock, Lesson, Page, Predict};
-use labs::Board;
+use course::{Block, LabBlock, Lesson, Page, Prediction};
+use labs::HistoryExercise;
 use maud::{Markup, PreEscaped};
 
 use self::columns::Fragment;
@@ -50,7 +50,7 @@ struct BodyRenderer<'a> {
     /// The labs and history exercises rendered so far.
     figure_ids: Vec<&'a str>,
     /// The predictions rendered so far. An answer follows its question or its figure, whichever comes later.
-    predictions: Vec<&'a Predict>,
+    predictions: Vec<&'a Prediction>,
     challenge_count: usize,
     /// The id of the previous block, if that was a figure with a challenge.
     preceding_challenge: Option<&'a str>,
@@ -62,8 +62,8 @@ impl<'a> BodyRenderer<'a> {
         match block {
             Block::Html(html) => self.add_prose(html, preceding_challenge),
             Block::Lab(block) => self.add_lab(block)?,
-            Block::Board(block) => self.add_history_exercise(&block.board),
-            Block::Predict(prediction) => self.add_prediction(prediction),
+            Block::History(block) => self.add_history_exercise(&block.exercise),
+            Block::Prediction(prediction) => self.add_prediction(prediction),
             Block::Notes(notes) => self.add_text(speaker_notes::render(notes)),
             Block::Worksheet(sheet) => self.add_text(worksheet::render(sheet)),
         }
@@ -102,19 +102,19 @@ impl<'a> BodyRenderer<'a> {
         Ok(())
     }
 
-    fn add_history_exercise(&mut self, exercise: &'a Board) {
-        if let Some(challenge) = &exercise.aim {
+    fn add_history_exercise(&mut self, exercise: &'a HistoryExercise) {
+        if let Some(challenge) = &exercise.challenge {
             let number = self.start_challenge(&exercise.id);
             self.add_text(PreEscaped(viz::render_history_challenge(exercise, challenge, &number)));
         }
-        let prediction = self.predictions.iter().find(|prediction| prediction.plate == exercise.id);
+        let prediction = self.predictions.iter().find(|prediction| prediction.figure_id == exercise.id);
         let markup = figure::history_exercise(exercise, prediction.map(|prediction| prediction.id.as_str()));
         self.add_figure(&exercise.id, markup, "");
     }
 
-    fn add_prediction(&mut self, prediction: &'a Predict) {
+    fn add_prediction(&mut self, prediction: &'a Prediction) {
         self.add_text(prediction::question(prediction));
-        if self.figure_ids.contains(&prediction.plate.as_str()) {
+        if self.figure_ids.contains(&prediction.figure_id.as_str()) {
             self.add_text(prediction::answer(prediction, ""));
         }
         self.predictions.push(prediction);
@@ -124,7 +124,7 @@ impl<'a> BodyRenderer<'a> {
     fn add_figure(&mut self, id: &'a str, markup: Markup, point: &str) {
         self.fragments.push(Fragment::Figure(markup.into_string()));
         self.figure_ids.push(id);
-        for prediction in self.predictions.iter().filter(|prediction| prediction.plate == id) {
+        for prediction in self.predictions.iter().filter(|prediction| prediction.figure_id == id) {
             self.fragments.push(Fragment::Text(prediction::answer(prediction, point).into_string()));
         }
     }
@@ -150,9 +150,9 @@ pub(crate) fn requirements(page: &Page) -> Requirements {
     for block in &page.body {
         match block {
             Block::Lab(block) => required.wasm_chunks.extend(figure::wasm_chunks(&block.lab, &block.lesson_text)),
-            Block::Board(_) => required.wasm_chunks.extend(["history"]),
+            Block::History(_) => required.wasm_chunks.extend(["history"]),
             Block::Worksheet(_) => required.bundles.push(bundles::WORKSHEET),
-            Block::Html(_) | Block::Predict(_) | Block::Notes(_) => {}
+            Block::Html(_) | Block::Prediction(_) | Block::Notes(_) => {}
         }
     }
     required.bundles.sort_by_key(|bundle| bundle.name);

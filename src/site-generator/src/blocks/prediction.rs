@@ -1,6 +1,6 @@
 //! A prediction is a multiple-choice question that readers answer before they watch a lab.
 
-use course::Predict;
+use course::Prediction;
 use maud::{Markup, html};
 
 use crate::components::format::format_moment;
@@ -8,10 +8,10 @@ use crate::components::icons::icon;
 use crate::components::text::lesson_html;
 
 /// Renders the question and its choices. They are shuffled, but each keeps its original letter as its value.
-pub(crate) fn question(prediction: &Predict) -> Markup {
+pub(crate) fn question(prediction: &Prediction) -> Markup {
     let answer_time_us = prediction.at.map(|time| time.0);
     html! {
-        fieldset.predict id=(prediction.id) tabindex="-1" data-evidence=(prediction.plate) data-asks=[answer_time_us] {
+        fieldset.predict id=(prediction.id) tabindex="-1" data-evidence=(prediction.figure_id) data-asks=[answer_time_us] {
             legend {
                 b { "Predict first" }
                 span { (lesson_html(&prediction.question)) }
@@ -34,7 +34,7 @@ pub(crate) fn question(prediction: &Predict) -> Markup {
                     }
                 } @else if let Some(attack) = &prediction.attack {
                     button.btn.is-main.needs-script type="button" value="keep" data-do="attack"
-                        data-value=(labs::attack::to_text(&attack.preset)) {
+                        data-value=(labs::attack::encode_message(&attack.preset)) {
                         "Attack it, and see"
                     }
                 } @else {
@@ -49,16 +49,16 @@ pub(crate) fn question(prediction: &Predict) -> Markup {
 }
 
 /// Renders the collapsed answer, followed by the lab's `point` unless that is empty.
-pub(crate) fn answer(prediction: &Predict, point: &str) -> Markup {
+pub(crate) fn answer(prediction: &Prediction, point: &str) -> Markup {
     html! {
         details.recall data-predict=(prediction.id) data-answer=(choice_letter(prediction.answer)) {
             summary { span data-said { "Your prediction, and what the lab shows" } }
             p.is-yours data-yours hidden {}
-            p { b { (choice_letter(prediction.answer_shown())) ". " } (lesson_html(&prediction.because)) }
+            p { b { (choice_letter(prediction.answer_position())) ". " } (lesson_html(&prediction.explanation)) }
             @if !point.is_empty() { p.the-point { b { "The point" } " " (lesson_html(point)) } }
             @if let Some(time) = prediction.at {
-                p data-evidence=(prediction.plate) {
-                    a.moment data-lessons-own href={ "#" (prediction.plate) } data-at-us=(time.0) {
+                p data-evidence=(prediction.figure_id) {
+                    a.moment data-lessons-own href={ "#" (prediction.figure_id) } data-at-us=(time.0) {
                         "See it in the lab, at " (format_moment(time))
                     }
                 }

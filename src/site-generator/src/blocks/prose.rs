@@ -13,7 +13,7 @@ pub(super) fn render(html: &str, incident: Option<&Incident>) -> String {
     {
         let citation = html! {
             p.incident {
-                b { (incident.who) } ", " (incident.date) ": "
+                b { (incident.organisation) } ", " (incident.date) ": "
                 a href=(incident.url) rel="noreferrer" { (incident.title) }
             }
         };

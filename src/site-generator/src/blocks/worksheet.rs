@@ -39,7 +39,7 @@ pub(super) fn render(sheet: &Worksheet) -> Markup {
 fn render_question(number: usize, question: &Question) -> Markup {
     html! {
         fieldset data-question=(question.id) {
-            legend { b { (number) } " " (lesson_html(&question.ask)) }
+            legend { b { (number) } " " (lesson_html(&question.text)) }
             @for (letter, (id, text)) in ('a'..).zip(&question.choices) {
                 label.choice {
                     input type="radio" name={ "answer-" (question.id) } value=(id); i { (letter) } " "
@@ -71,7 +71,7 @@ fn render_decision(sheet: &Worksheet, index: usize, decision: &Decision) -> Mark
 /// Formats a decision's condition for the script: `size=small,medium region=one`.
 fn encode_condition(sheet: &Worksheet, decision: &Decision) -> String {
     let mut clauses = Vec::new();
-    for (question_index, choice_indexes) in &decision.when {
+    for (question_index, choice_indexes) in &decision.conditions {
         let question = &sheet.questions[*question_index];
         let choice_ids: Vec<&str> = choice_indexes.iter().map(|&index| question.choices[index].0.as_str()).collect();
         clauses.push(format!("{}={}", question.id, choice_ids.join(",")));
@@ -82,7 +82,7 @@ fn encode_condition(sheet: &Worksheet, decision: &Decision) -> String {
 /// Formats a decision's condition for readers: "1 is a or b, and 3 is a".
 fn describe_condition(decision: &Decision) -> String {
     let mut clauses = Vec::new();
-    for (question_index, choice_indexes) in &decision.when {
+    for (question_index, choice_indexes) in &decision.conditions {
         let letters: Vec<String> =
             choice_indexes.iter().filter_map(|&index| ('a'..).nth(index)).map(String::from).collect();
         clauses.push(format!("{} is {}", question_index + 1, letters.join(" or ")));

@@ -101,8 +101,8 @@ fn is_same_outside_lessons(old: &Course, new: &Course) -> bool {
             glossary,
             routes,
             symptoms: _,
-            moved,
-            frozen,
+            redirects: moved,
+            frozen_labs: frozen,
             repairs,
             warnings: _,
         } = course;

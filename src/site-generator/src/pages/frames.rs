@@ -66,7 +66,7 @@ pub(super) fn render_all(site: &Context) -> Result<Vec<TextFile>, Error> {
         let html = site.cache.get_or_render(None, &path, || render_playground(&site.for_page(&path)))?;
         pages.push(TextFile::page(&path, html));
     }
-    for moved in &site.course.moved {
+    for moved in &site.course.redirects {
         let old_id = moved.from.trim_end_matches('/').rsplit('/').next().unwrap_or_default();
         // A lesson that only moved to another part keeps its id, and so its frames.
         for frame in frames.iter().filter(|frame| frame.source.path == moved.to && frame.source.id != old_id) {
@@ -224,14 +224,14 @@ fn frame_document(
 fn poster(context: &Context, lab: &Lab, block: &LabBlock) -> Result<Markup, Error> {
     let row = html! {
         // If the lesson adds no controls, the lab's default ones already include these.
-        @if lab.controls.contains(&Control::Cut) && !block.row.is_empty() {
+        @if lab.controls.contains(&Control::Cut) && !block.control_row.is_empty() {
             span.group {
                 @for (name, label) in [("cut", "Cut"), ("heal", "Heal")] {
                     button.btn type="button" data-do=(name) disabled { (icon(name)) (label) }
                 }
             }
         }
-        (PreEscaped(&block.row))
+        (PreEscaped(&block.control_row))
     };
     let markup = viz::LessonMarkup { control_row: &row.0, ..viz::LessonMarkup::default() };
     let poster = context.cache.poster(&context.path, lab, &block.lesson_text, markup)?;
@@ -243,7 +243,7 @@ fn poster(context: &Context, lab: &Lab, block: &LabBlock) -> Result<Markup, Erro
 mod tests {
     use std::path::Path;
 
-    use course::Moved;
+    use course::Redirect;
 
     use super::*;
     use crate::assets::Assets;
@@ -257,8 +257,8 @@ mod tests {
         for part in &mut course.parts {
             part.entries.retain(|entry| entry.id == "electing-a-leader");
         }
-        let moved = |from: &str| Moved { from: from.into(), to: "agreement/electing-a-leader/".into() };
-        course.moved = vec![moved("raft/elections/"), moved("raft/electing-a-leader/")];
+        let moved = |from: &str| Redirect { from: from.into(), to: "agreement/electing-a-leader/".into() };
+        course.redirects = vec![moved("raft/elections/"), moved("raft/electing-a-leader/")];
         let site = Context {
             course: &course,
             assets: &Assets::default(),

@@ -34,9 +34,9 @@ pub(super) fn term_list(context: &Context) -> Markup {
 fn entry(context: &Context, term: &Term) -> Markup {
     let is_plural = |form: &str| {
         let is_plural_of = |singular: &String| form.strip_suffix('s') == Some(singular);
-        is_plural_of(&term.term) || term.also.iter().any(is_plural_of)
+        is_plural_of(&term.term) || term.aliases.iter().any(is_plural_of)
     };
-    let synonyms: Vec<&str> = term.also.iter().map(String::as_str).filter(|form| !is_plural(form)).collect();
+    let synonyms: Vec<&str> = term.aliases.iter().map(String::as_str).filter(|form| !is_plural(form)).collect();
     html! {
         div id=(term.id) {
             dt { (term.term) @if !synonyms.is_empty() { small { " also " (synonyms.join(", ")) } } }

@@ -65,7 +65,7 @@ pub(crate) fn render_all(
     pages.extend(frames::render_all(&site)?);
     pages.push(try_page(&site, paths::WHOLE_COURSE, whole_course::render)?);
 
-    for moved in &course.moved {
+    for moved in &course.redirects {
         let redirect = redirect::render(&site, &moved.from, &moved.to);
         if pages.iter().any(|page| page.path == redirect.path) {
             let message =

@@ -1,7 +1,7 @@
 //! Divides a lesson into the steps that a presenter goes through, and schedules the lessons of a workshop's track.
 
-use course::{Block, Course, LabBlock, Lesson, Predict, SpeakerNotes, Track};
-use labs::Board;
+use course::{Block, Course, LabBlock, Lesson, Prediction, SpeakerNotes, Track};
+use labs::HistoryExercise;
 use serde::Serialize;
 
 /// A section of a lesson, with everything that the presenter does in it.
@@ -21,12 +21,12 @@ pub(super) struct Step<'a> {
 #[derive(Debug)]
 pub(super) enum Figure<'a> {
     Lab(&'a LabBlock),
-    History(&'a Board),
+    History(&'a HistoryExercise),
 }
 
 #[derive(Debug)]
 pub(super) struct Question<'a> {
-    pub(super) prediction: &'a Predict,
+    pub(super) prediction: &'a Prediction,
     /// The prose before the question, whose last paragraph sets the scene.
     pub(super) preceding_html: &'a str,
 }
@@ -52,8 +52,8 @@ pub(super) fn lesson_steps(lesson: &Lesson) -> Vec<Step<'_>> {
                 }
             }
             Block::Lab(block) => step.figures.push(Figure::Lab(block)),
-            Block::Board(block) => step.figures.push(Figure::History(&block.board)),
-            Block::Predict(prediction) => step.questions.push(Question { prediction, preceding_html }),
+            Block::History(block) => step.figures.push(Figure::History(&block.exercise)),
+            Block::Prediction(prediction) => step.questions.push(Question { prediction, preceding_html }),
             Block::Notes(notes) => {
                 step.minutes += notes.minutes;
                 step.notes.push(notes);
@@ -96,7 +96,7 @@ pub(super) struct Slot<'a> {
 
 pub(super) fn track_slots<'a>(course: &Course, track: &'a Track) -> Vec<Slot<'a>> {
     let mut slots = Vec::new();
-    let mut start_minute = track.arrival;
+    let mut start_minute = track.arrival_minutes;
     for (lesson_id, skipped_anchors) in &track.lessons {
         let Some(lesson) = course.lesson(lesson_id) else { continue };
         let minutes = minutes_without(lesson, skipped_anchors);

@@ -67,7 +67,7 @@ fn track_table(context: &Context, index: usize, track: &Track) -> Markup {
         }
     };
     let total_minutes =
-        slots.last().map_or(track.arrival, |last| last.start_minute + last.minutes + last.break_minutes);
+        slots.last().map_or(track.arrival_minutes, |last| last.start_minute + last.minutes + last.break_minutes);
     html! {
         h3 { (track.title) }
         @if !track.blurb.is_empty() { p { (inline_markup(&track.blurb)) } }
@@ -75,7 +75,7 @@ fn track_table(context: &Context, index: usize, track: &Track) -> Markup {
             table {
                 thead { tr { th scope="col" { "At" } th scope="col" { "What" } th scope="col" { "Minutes" } } }
                 tbody {
-                    (row(0, html! { "Arrive, join the network, open the course" }, track.arrival))
+                    (row(0, html! { "Arrive, join the network, open the course" }, track.arrival_minutes))
                     @for slot in &slots {
                         (row(slot.start_minute, lesson_cell(slot), slot.minutes))
                         (row(slot.start_minute + slot.minutes, html! { "Break" }, slot.break_minutes))

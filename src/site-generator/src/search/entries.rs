@@ -48,7 +48,7 @@ fn symptom_entry(symptom: &Symptom) -> Entry {
         url: format!("{}#{}", target.path, target.anchor.as_deref().unwrap_or("text")),
         group: "Symptoms".into(),
         title: format!("“{}”", symptom.text),
-        content: html! { p { "See " (target.number) " " (target.title) "." } (synonym_list(&symptom.also)) },
+        content: html! { p { "See " (target.number) " " (target.title) "." } (synonym_list(&symptom.keywords)) },
     }
 }
 
@@ -57,7 +57,7 @@ fn term_entry(term: &Term) -> Entry {
         url: format!("{}#{}", paths::GLOSSARY, term.id),
         group: "Glossary".into(),
         title: term.term.clone(),
-        content: html! { p { (lesson_html(&term.definition)) } (synonym_list(&term.also)) },
+        content: html! { p { (lesson_html(&term.definition)) } (synonym_list(&term.aliases)) },
     }
 }
 
@@ -77,7 +77,7 @@ fn outline_entry(course: &Course, lesson: &Lesson, item: &outline::Item) -> Entr
             // The section that introduces a term should rank above those that only mention it, under any of its names.
             @for term in course.glossary.iter().filter(is_introduced_here) {
                 p data-pagefind-weight="6" {
-                    (term.term) @if !term.also.is_empty() { ", also: " (term.also.join(", ")) } "."
+                    (term.term) @if !term.aliases.is_empty() { ", also: " (term.aliases.join(", ")) } "."
                 }
             }
         },

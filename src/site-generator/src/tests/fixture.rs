@@ -5,8 +5,8 @@ use std::path::Path;
 
 use course::routes::{Route, Stop, Symptom, Target};
 use course::{
-    Block, Course, Entry, Home, Incident, Lesson, Meta, Moved, Page, Part, Predict, Recall, Section, SpeakerNotes,
-    Term, Track, Workshops,
+    Block, Course, Entry, Home, Incident, Lesson, Meta, Page, Part, Prediction, Recall, Redirect, Section,
+    SpeakerNotes, Term, Track, Workshops,
 };
 use sim::Time;
 
@@ -44,7 +44,7 @@ pub(super) fn course() -> Course {
                 builds_on: vec!["one".into()],
                 incident: Some(Incident {
                     title: "What happened".into(),
-                    who: "A & B".into(),
+                    organisation: "A & B".into(),
                     date: "1 May 2020".into(),
                     url: "https://example.org/postmortem".into(),
                 }),
@@ -56,7 +56,7 @@ pub(super) fn course() -> Course {
                 origin: Default::default(),
                 literal_markup: Default::default(),
                 practice: None,
-                real_systems: 1,
+                real_system_count: 1,
                 file: String::new(),
                 sections: vec![
                     Section { number: "1.1".into(), title: "Here".into(), anchor: "here".into() },
@@ -64,7 +64,7 @@ pub(super) fn course() -> Course {
                 ],
                 body: vec![
                     Block::Html("<h2 id=\"here\">Here</h2><p>Client c₁. <a href=\"#here\">Up</a></p>".into()),
-                    Block::Predict(sample_prediction()),
+                    Block::Prediction(sample_prediction()),
                     Block::Html("<h2 id=\"incident\">Once</h2>\n<p>It broke.</p>".into()),
                     Block::Notes(SpeakerNotes {
                         minutes: 3,
@@ -77,17 +77,17 @@ pub(super) fn course() -> Course {
                 recalls: vec![Recall {
                     question: "What is a term?".into(),
                     answer: "A number.".into(),
-                    from: "one".into(),
+                    lesson: "one".into(),
                     line: 8,
                 }],
                 terms: Vec::new(),
-                bare: Vec::new(),
-                words: 3,
+                unsourced_numbers: Vec::new(),
+                word_count: 3,
             },
         }),
     };
     Course {
-        frozen: Vec::new(),
+        frozen_labs: Vec::new(),
         repairs: Vec::new(),
         warnings: Vec::new(),
         title: "Cutset".into(),
@@ -103,8 +103,8 @@ pub(super) fn course() -> Course {
         glossary: vec![Term {
             id: "term".into(),
             term: "term".into(),
-            also: vec!["terms".into(), "epoch".into()],
-            not: Vec::new(),
+            aliases: vec!["terms".into(), "epoch".into()],
+            forbidden_forms: Vec::new(),
             definition: "A number that only grows.".into(),
             lesson: "one".into(),
             line: 1,
@@ -112,10 +112,10 @@ pub(super) fn course() -> Course {
         routes: two_routes(),
         symptoms: vec![Symptom {
             text: "It broke".into(),
-            also: Vec::new(),
+            keywords: Vec::new(),
             target: target("two", Some("here"), "2.1"),
         }],
-        moved: vec![Moved { from: "old/first/".into(), to: "part/one/".into() }],
+        redirects: vec![Redirect { from: "old/first/".into(), to: "part/one/".into() }],
     }
 }
 
@@ -137,17 +137,17 @@ pub(super) fn assets() -> Assets {
     }
 }
 
-pub(super) fn sample_prediction() -> Predict {
-    Predict {
+pub(super) fn sample_prediction() -> Prediction {
+    Prediction {
         id: "who".into(),
         question: "Who leads?".into(),
         choices: vec!["<em>A</em>".into(), "Nobody".into()],
         order: vec![1, 0],
         answer: 1,
-        plate: "gone".into(),
+        figure_id: "gone".into(),
         at: Some(Time::ZERO),
         attack: None,
-        because: "Because.".into(),
+        explanation: "Because.".into(),
         claims: Vec::new(),
         line: 1,
     }
@@ -163,7 +163,7 @@ fn workshops() -> Workshops {
             blurb: String::new(),
             title: "Short".into(),
             lessons,
-            arrival: 15,
+            arrival_minutes: 15,
             breaks: BTreeMap::from([("one".into(), 10)]),
         }],
         page: Page { body: vec![Block::Html("<h2 id=\"tracks\">Tracks</h2>".into())], ..Page::default() },
@@ -179,7 +179,7 @@ fn target(lesson: &str, section: Option<&str>, number: &str) -> Target {
         section: section.map(Into::into),
         number: number.into(),
         title: format!("Stop <{number}>"),
-        start: if section.is_some() { 10 } else { 0 },
+        start_minute: if section.is_some() { 10 } else { 0 },
         minutes: if section.is_some() { 5 } else { 20 },
     }
 }

@@ -110,7 +110,7 @@ fn a_redirect_works_without_javascript() {
 #[test]
 fn a_redirect_cannot_replace_a_page() {
     let mut course = course();
-    course.moved[0].from = "glossary/".into();
+    course.redirects[0].from = "glossary/".into();
     let error =
         pages::render_all(&course, &assets(), &"https://example.org/".parse().unwrap(), &RenderCache::default())
             .unwrap_err()

@@ -23,7 +23,7 @@ impl TextFile {
 }
 
 pub(crate) fn read_text(path: &Path) -> Result<String, Error> {
-    course::saved::text(path).map_err(|problem| Error::Course(vec![problem]))
+    course::text_file::read(path).map_err(|problem| Error::Course(vec![problem]))
 }
 
 pub(crate) fn read_bytes(path: &Path) -> Result<Vec<u8>, Error> {

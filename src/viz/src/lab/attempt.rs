@@ -1,11 +1,11 @@
 //! The reader's attempt at a challenge: progress on its goals, and the fault budget.
 
-use check::{Finding, Goal, Mark, Progress};
+use check::{Finding, Goal, GoalProgress, GoalState};
 use labs::Challenge;
 use model::Op;
 use model::scenario::Scheduled;
 use registry::{Run, Scenario};
-use sim::{Action, By, Time};
+use sim::{Action, Initiator, Time};
 
 /// The notice for a solved challenge. The last goal reached, or the violated invariant, is shown after it.
 pub(crate) const PASSED_NOTICE: &str = "Solved.";
@@ -14,7 +14,7 @@ pub(crate) const PASSED_NOTICE: &str = "Solved.";
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(crate) struct ChallengeAttempt {
     /// The status of each goal; `None` if the goals aren't checked.
-    pub(crate) progress: Option<Progress>,
+    pub(crate) progress: Option<GoalProgress>,
     branch: usize,
     judged_at: Time,
     /// The number of faults that the reader has injected so far.
@@ -48,7 +48,7 @@ pub(super) fn goals(challenge: &Challenge) -> impl Iterator<Item = &Goal> + Clon
 impl ChallengeAttempt {
     /// Creates a fresh attempt at a lab's challenge.
     pub(crate) fn new(challenge: Option<&Challenge>) -> Self {
-        Self { progress: challenge.map(|c| Progress::new(goals(c))), ..Self::default() }
+        Self { progress: challenge.map(|c| GoalProgress::new(goals(c))), ..Self::default() }
     }
 
     /// Marks the attempt as playing the solution.
@@ -59,7 +59,7 @@ impl ChallengeAttempt {
 
     /// Whether the solution is being shown, and has goals left to reach.
     pub(super) fn is_solution_unfinished(&self) -> bool {
-        self.shows_solution && self.progress.as_ref().is_some_and(|progress| !progress.passed())
+        self.shows_solution && self.progress.as_ref().is_some_and(|progress| !progress.is_passed())
     }
 
     /// Keeps the hints of an earlier attempt open.
@@ -89,7 +89,7 @@ impl ChallengeAttempt {
     pub(super) fn evaluate_goals(mut self, challenge: &Challenge, run: &Run) -> Self {
         if run.current_branch() != self.branch {
             self.branch = run.current_branch();
-            self.progress = Some(Progress::new(goals(challenge)));
+            self.progress = Some(GoalProgress::new(goals(challenge)));
         }
         self.judged_at = run.cursor_time();
         self.faults_used = count_reader_faults(run);
@@ -97,7 +97,7 @@ impl ChallengeAttempt {
         if let Some(progress) = &mut self.progress {
             progress.update(goals(challenge), run);
         }
-        let passed = self.progress.as_ref().is_some_and(Progress::passed);
+        let passed = self.progress.as_ref().is_some_and(GoalProgress::is_passed);
         if !passed || self.shows_solution {
             self.solution = None;
         } else if self.solution.is_none() {
@@ -111,13 +111,13 @@ impl ChallengeAttempt {
 
     /// Returns the indices of the goals that a finished run failed or never reached. Empty while it can still pass.
     pub(crate) fn missed_goal_indices(&self) -> Vec<usize> {
-        let Some(progress) = self.progress.as_ref().filter(|progress| self.is_over && !progress.passed()) else {
+        let Some(progress) = self.progress.as_ref().filter(|progress| self.is_over && !progress.is_passed()) else {
             return Vec::new();
         };
-        let is_missed = |(mark, finding): &(Mark, Option<Finding>)| match mark {
-            Mark::Open | Mark::Lost(_) => true,
-            Mark::Kept => finding.as_ref().is_some_and(|finding| !finding.known),
-            Mark::Reached(_) => false,
+        let is_missed = |(mark, finding): &(GoalState, Option<Finding>)| match mark {
+            GoalState::Open | GoalState::Lost(_) => true,
+            GoalState::Kept => finding.as_ref().is_some_and(|finding| !finding.is_known),
+            GoalState::Reached(_) => false,
         };
         progress.goals().iter().enumerate().filter(|(_, goal)| is_missed(goal)).map(|(nth, _)| nth).collect()
     }
@@ -133,7 +133,7 @@ impl ChallengeAttempt {
         if self.shows_solution {
             return Some("The solution is playing. Start again to take over.".to_owned());
         }
-        (action.does_harm() && count_reader_faults(run) >= budget).then(|| match budget {
+        (action.is_fault() && count_reader_faults(run) >= budget).then(|| match budget {
             0 => "This challenge is to be passed with nothing broken.".to_owned(),
             1 => "The one fault that you may use is used. Go back in time, or start again.".to_owned(),
             n => format!("All {n} faults that you may use are used. Go back in time, or start again."),
@@ -144,18 +144,22 @@ impl ChallengeAttempt {
 /// Counts the reader's faults up to the cursor.
 pub(super) fn count_reader_faults(run: &Run) -> u32 {
     let now = run.cursor_time();
-    let mine =
-        run.scenario().script.iter().filter(|s| s.by == By::Reader && s.at <= now && s.action.does_harm()).count();
+    let mine = run
+        .scenario()
+        .script
+        .iter()
+        .filter(|s| s.by == Initiator::Reader && s.at <= now && s.action.is_fault())
+        .count();
     u32::try_from(mine).unwrap_or(u32::MAX)
 }
 
 fn reader_actions(scenario: &Scenario, until: Time) -> Vec<Scheduled> {
-    scenario.script.iter().filter(|s| s.by == By::Reader && s.at <= until).cloned().collect()
+    scenario.script.iter().filter(|s| s.by == Initiator::Reader && s.at <= until).cloned().collect()
 }
 
 /// Returns the scenario without the reader's actions.
 pub(super) fn without_reader_actions(scenario: &Scenario) -> Scenario {
     let mut bare = scenario.clone();
-    bare.script.retain(|act| act.by != By::Reader);
+    bare.script.retain(|act| act.by != Initiator::Reader);
     bare
 }

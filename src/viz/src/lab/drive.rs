@@ -2,14 +2,14 @@
 
 use std::sync::Arc;
 
-use labs::{Holdings, Said};
+use labs::{Holdings, LessonSentence};
 use model::Op;
 use model::view::scene::Move;
 use model::view::scene::SceneKind;
 use model::view::{CutView, LOSS_DISPLAY_TIME, Status};
 use reactive_graph::prelude::*;
 use registry::{Run, Scenario};
-use sim::{Action, By, ProcessId, Span, Time};
+use sim::{Action, Initiator, ProcessId, Span, Time};
 
 use super::attempt::{ChallengeAttempt, without_reader_actions};
 use super::snapshot::{Snapshot, SnapshotRequest};
@@ -191,7 +191,7 @@ impl LabState {
         if let Some((at, slowed)) = stop {
             let before = self.slowdown.get_untracked();
             self.play_until.set(Some((at.min(self.with_run(|run| run.end_time())), before)));
-            if before == self.lab().slowed {
+            if before == self.lab().slowdown {
                 self.slowdown.set(slowed);
             }
         }
@@ -205,7 +205,8 @@ impl LabState {
         if self.playing.get_untracked() {
             self.pause_at(at);
         }
-        if let Some(Said { mut text, .. }) = self.experiment_outcome.borrow().clone().filter(|outcome| outcome.at == at)
+        if let Some(LessonSentence { mut text, .. }) =
+            self.experiment_outcome.borrow().clone().filter(|outcome| outcome.at == at)
         {
             text.retain(|letter| !matches!(letter, '*' | '`'));
             self.announcement.set(text);
@@ -291,7 +292,7 @@ impl LabState {
     /// minutes to reach at this speed.
     pub(crate) fn show_solution(&self) {
         let Some(challenge) = self.challenge() else { return };
-        let scenario = challenge.solved(&self.lab().scenario);
+        let scenario = challenge.apply_solution(&self.lab().scenario);
         self.attempt.set(ChallengeAttempt::new(Some(challenge)).showing_solution());
         let lead = Span(2_000_000 / u64::from(self.slowdown.get_untracked().max(1)));
         self.restart_scenario_at(&scenario, challenge.solution.first().map_or(Time::ZERO, |act| act.at - lead));
@@ -316,7 +317,7 @@ impl LabState {
             self.notice.set(REPLAYED_NOTICE.to_owned());
         }
         if let Some(challenge) = self.challenge() {
-            let fixed_part = |scenario| challenge.with_settings(&without_reader_actions(scenario));
+            let fixed_part = |scenario| challenge.apply_settings(&without_reader_actions(scenario));
             let judged = fixed_part(scenario) == fixed_part(&self.lab().scenario);
             let hints_shown = self.attempt.with_untracked(|trial| trial.hints_shown);
             let trial = ChallengeAttempt::new(Some(challenge)).with_hints_shown(hints_shown);
@@ -341,7 +342,7 @@ impl LabState {
     /// Removes the lesson's scripted actions at `at`, and replays.
     pub(crate) fn remove_scripted_actions_at(&self, at: Time) {
         let mut scenario = self.scenario.scenario();
-        scenario.script.retain(|act| act.by != By::Lesson || act.at != at);
+        scenario.script.retain(|act| act.by != Initiator::Lesson || act.at != at);
         self.replay_with(&scenario);
     }
 
@@ -386,7 +387,7 @@ impl LabState {
         let last = self.with_run(|run| {
             let now = run.cursor_time();
             let script = run.scenario().script;
-            script.iter().filter(|act| act.by == By::Reader && act.at <= now).map(|act| act.at).next_back()
+            script.iter().filter(|act| act.by == Initiator::Reader && act.at <= now).map(|act| act.at).next_back()
         });
         match last {
             Some(at) => {
@@ -434,9 +435,9 @@ impl LabState {
         let cut = self.snapshot.with_untracked(|s| s.view.links.iter().any(|l| l.a == a && l.b == b && l.is_cut()));
         let (from, to) = (a.into(), b.into());
         self.apply_action(if cut {
-            Action::Heal { from, to, both: true }
+            Action::Heal { from, to, both_ways: true }
         } else {
-            Action::Cut { from, to, both: true }
+            Action::Cut { from, to, both_ways: true }
         });
     }
 
@@ -444,7 +445,7 @@ impl LabState {
     pub(crate) fn heal_last_cut(&self) {
         let last: Option<CutView> = self.snapshot.with_untracked(|s| s.view.cuts.last().cloned());
         for (from, to) in last.into_iter().flat_map(|c| c.links) {
-            self.apply_action(Action::Heal { from: from.into(), to: to.into(), both: false });
+            self.apply_action(Action::Heal { from: from.into(), to: to.into(), both_ways: false });
         }
     }
 

@@ -12,7 +12,7 @@ use model::scenario::{ClientConfig, Scheduled};
 use model::testing::ms;
 use protocol_raft::RaftConfig;
 use registry::{ProtocolConfig, Scenario};
-use sim::{Action, By, ProcessId, Span, Time};
+use sim::{Action, Initiator, ProcessId, Span, Time};
 
 use crate::lab::state::LabState;
 
@@ -23,8 +23,8 @@ pub(crate) fn course_labs() -> impl Iterator<Item = &'static LabBlock> {
     COURSE.pages().flat_map(Page::labs)
 }
 
-pub(crate) fn course_boards() -> impl Iterator<Item = &'static labs::board::Board> {
-    COURSE.pages().flat_map(Page::boards).map(|block| &block.board)
+pub(crate) fn course_history_exercises() -> impl Iterator<Item = &'static labs::history_exercise::HistoryExercise> {
+    COURSE.pages().flat_map(Page::histories).map(|block| &block.exercise)
 }
 
 /// Starts a lab of the course, with some settings changed.
@@ -47,7 +47,7 @@ pub(crate) fn course_lab(id: &str) -> LabState {
 /// Starts a challenge of the course, with its solution in the script.
 pub(crate) fn solved_challenge_lab(id: &str) -> LabState {
     let mut block = course_labs().find(|block| block.lab.id == id).unwrap().clone();
-    block.lab.scenario = block.lab.solved().unwrap();
+    block.lab.scenario = block.lab.solved_scenario().unwrap();
     start_lab_with_settings(&block, &[])
 }
 
@@ -72,7 +72,7 @@ pub(crate) fn two_leaders_lab(size: Size) -> Lab {
             network: sim::Network::default(),
             script: vec![Scheduled {
                 at: ms(3_000),
-                by: By::Lesson,
+                by: Initiator::Lesson,
                 action: Action::Partition { groups: vec![side(&[0, 1, 5]), side(&[2, 3, 4, 6])] },
             }],
             until: ms(60_000),
@@ -81,7 +81,7 @@ pub(crate) fn two_leaders_lab(size: Size) -> Lab {
         size,
         panels: vec![Panel::Inspector, Panel::Timeline, Panel::Logs, Panel::Safety],
         controls: vec![Control::Cut, Control::Crash, Control::Write],
-        slowed: 20,
+        slowdown: 20,
         challenge: None,
     }
 }
@@ -101,7 +101,7 @@ pub(crate) fn unscripted_lab(mut lab: Lab) -> LabState {
 /// Returns five servers, of which *A* is elected and then cut off with the client.
 pub(crate) fn deposed_leader_lab() -> LabState {
     let state = unscripted_lab(two_leaders_lab(Size::Small));
-    assert!(state.apply_action(Action::Expire { who: ProcessId(0).into(), timer: "election".into() }));
+    assert!(state.apply_action(Action::Expire { target: ProcessId(0).into(), timer: "election".into() }));
     state.seek(ms(500));
     state.send_write_request();
     state.seek(ms(1_000));

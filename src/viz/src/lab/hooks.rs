@@ -1,7 +1,7 @@
 //! Lab features beyond playback and actions. Their code loads in a later chunk, so the lab calls it through a table of
 //! function pointers.
 
-use labs::Said;
+use labs::LessonSentence;
 use model::headline::Headline;
 use sim::{EventId, Time};
 
@@ -38,7 +38,7 @@ impl LabState {
     }
 
     /// Returns the event that "Why?" explains, for a lesson's sentence or else the run's headline.
-    pub(crate) fn event_to_explain(&self, said: Option<&Said>) -> Option<EventId> {
+    pub(crate) fn event_to_explain(&self, said: Option<&LessonSentence>) -> Option<EventId> {
         self.hooks.get().and_then(|rest| (rest.event_to_explain)(self, said))
     }
 }
@@ -50,7 +50,7 @@ pub(crate) fn is_lesson_scenario(state: &LabState) -> bool {
 
 /// Returns the run's headline at a moment, at the lab's own pace.
 pub(crate) fn headline(state: &LabState, at: Time) -> Option<Headline> {
-    state.with_run(|run| run.paced_headline_at(at, state.lab().slowed.into()))
+    state.with_run(|run| run.paced_headline_at(at, state.lab().slowdown.into()))
 }
 
 fn on_snapshot_change(state: &LabState, is_due: bool) {

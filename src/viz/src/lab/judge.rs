@@ -1,11 +1,11 @@
 //! Checks a lab's challenge during playback, and minimizes the reader's solution once they pass.
 
-use check::Mark;
+use check::GoalState;
 use labs::Challenge;
 use model::Op;
 use model::scenario::Scheduled;
 use reactive_graph::prelude::*;
-use sim::{Action, By, Span, Time};
+use sim::{Action, Initiator, Span, Time};
 
 use super::attempt::{ChallengeAttempt, PASSED_NOTICE, ReaderSolution, count_reader_faults};
 use super::minimize::SolutionMinimizer;
@@ -25,7 +25,8 @@ impl LabState {
 
     /// Whether the lab has a challenge, even if the page hasn't decoded it yet.
     pub(crate) fn has_challenge(&self) -> bool {
-        self.lab().challenge.is_some() || self.encoded_challenge.as_ref().is_some_and(labs::Sealed::has_challenge)
+        self.lab().challenge.is_some()
+            || self.encoded_challenge.as_ref().is_some_and(labs::EncodedChallenge::has_challenge)
     }
 
     /// Returns the text of the goal that was reached last.
@@ -33,7 +34,7 @@ impl LabState {
         let nth = self.attempt.with_untracked(|trial| {
             let marks = trial.progress.as_ref()?.goals().iter().enumerate();
             marks
-                .filter_map(|(nth, (mark, _))| if let Mark::Reached(at) = mark { Some((*at, nth)) } else { None })
+                .filter_map(|(nth, (mark, _))| if let GoalState::Reached(at) = mark { Some((*at, nth)) } else { None })
                 .max()
         });
         Some(&self.challenge()?.goals.get(nth?.1)?.text)
@@ -60,9 +61,9 @@ impl LabState {
             return self.apply_action(action);
         };
         let mut scenario = self.scenario.scenario();
-        scenario.script.retain(|act| act.by != By::Reader || written_key(&act.action) != Some(key));
+        scenario.script.retain(|act| act.by != Initiator::Reader || written_key(&act.action) != Some(key));
         let place = scenario.script.partition_point(|act| act.at <= start);
-        scenario.script.insert(place, Scheduled { at: start, by: By::Reader, action });
+        scenario.script.insert(place, Scheduled { at: start, by: Initiator::Reader, action });
         self.replay_with(&scenario);
         self.judge_challenge();
         true

@@ -1,7 +1,7 @@
 //! Minimizes a challenge's solution: omits the reader's actions one at a time, reruns the scenario, and checks the same
 //! goals. Actions that aren't needed are dropped.
 
-use check::Progress;
+use check::GoalProgress;
 use labs::Challenge;
 use model::scenario::Scheduled;
 use registry::{Run, Scenario};
@@ -26,7 +26,7 @@ pub(crate) struct SolutionMinimizer {
     omitted_action: Option<usize>,
     until: Time,
     tries: u32,
-    trial: Option<(Run, Progress)>,
+    trial: Option<(Run, GoalProgress)>,
 }
 
 /// The result of one time slice.
@@ -80,18 +80,18 @@ impl SolutionMinimizer {
     fn advance_trial(&mut self, challenge: &Challenge, is_over: &impl Fn() -> bool) -> SliceResult {
         if self.trial.is_none() {
             let Ok(run) = self.trial_scenario().start() else { return SliceResult::Failed };
-            self.trial = Some((run, Progress::new(goals(challenge))));
+            self.trial = Some((run, GoalProgress::new(goals(challenge))));
         }
         let Some((run, progress)) = &mut self.trial else { return SliceResult::Failed };
         while !is_over() {
             let to = (run.cursor_time() + Span(JUDGED_EVERY_US)).min(self.until);
             run.seek(to);
             progress.update(goals(challenge), run);
-            if progress.passed() {
+            if progress.is_passed() {
                 return SliceResult::Passed;
             }
             // A run that has hit a limit stops short of `to`.
-            if progress.lost() || run.cursor_time() < to || to >= self.until {
+            if progress.is_lost() || run.cursor_time() < to || to >= self.until {
                 return SliceResult::Failed;
             }
         }

@@ -5,7 +5,7 @@ use labs::People;
 /// Substitutes the lesson's names for clients and requests: `S turns c1 away` becomes `S turns Ana away`.
 pub(super) fn with_client_names(text: &str, names: &[String], people: &People) -> String {
     let person =
-        |word: &str| people.named.iter().find(|(id, _)| names.get(id.index()).is_some_and(|name| name == word));
+        |word: &str| people.names.iter().find(|(id, _)| names.get(id.index()).is_some_and(|name| name == word));
     let mut said = String::new();
     for piece in text.split_inclusive(|c: char| !c.is_alphanumeric()) {
         let word = piece.trim_end_matches(|c: char| !c.is_alphanumeric());
@@ -29,7 +29,7 @@ mod tests {
         let names = ["S", "c1", "c12"].map(str::to_owned);
         let people = [(ProcessId(1), "Ana".to_owned())];
         let people =
-            People { named: people.to_vec(), phrases: vec![("x + ".into(), "order ".into())], ..People::default() };
+            People { names: people.to_vec(), phrases: vec![("x + ".into(), "order ".into())], ..People::default() };
         assert_eq!(
             with_client_names("c1 hears nothing, so it sends x + 3.", &names, &people),
             "Ana hears nothing, and sends order 3."

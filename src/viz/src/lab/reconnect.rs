@@ -36,7 +36,7 @@ impl LabState {
             snapshot.node(peer).is_some() && is_cut_off(view, peer) && links_of(view, peer).count() > 1
         });
         for peer in if others.is_empty() { isolated } else { others } {
-            self.apply_action(Action::Heal { from: id.into(), to: peer.into(), both: true });
+            self.apply_action(Action::Heal { from: id.into(), to: peer.into(), both_ways: true });
         }
     }
 }

@@ -5,7 +5,7 @@ use core::cell::RefCell;
 use model::Op;
 use model::scenario::Scheduled;
 use registry::{Run, Scenario};
-use sim::{Action, By, Time};
+use sim::{Action, Initiator, Time};
 
 /// The run's scenario, including all actions so far. It is kept outside the run, which is unusable after a panic.
 pub struct CurrentScenario(RefCell<Scenario>);
@@ -40,6 +40,6 @@ impl CurrentScenario {
     pub(crate) fn record_pending_action(&self, at: Time, action: Action<Op>) {
         let mut kept = self.0.borrow_mut();
         kept.script.retain(|act| act.at <= at);
-        kept.script.push(Scheduled { at, by: By::Reader, action });
+        kept.script.push(Scheduled { at, by: Initiator::Reader, action });
     }
 }

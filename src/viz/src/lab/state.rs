@@ -5,8 +5,8 @@ use core::ops::Range;
 use std::sync::Arc;
 
 use check::Predicate;
-use labs::{Challenge, Control, Lab, Sealed};
-use labs::{LessonText, People, Said};
+use labs::{Challenge, Control, EncodedChallenge, Lab};
+use labs::{LessonSentence, LessonText, People};
 use model::chart::{Chart, METRICS_WINDOW};
 use model::headline::Headline;
 use model::scenario::Scheduled;
@@ -47,7 +47,7 @@ pub struct LabState {
     /// While a span from the text plays: the time to stop at, and the slowdown to restore.
     pub play_until: Cell<Option<(Time, u32)>>,
     /// The lesson's closing sentence for an experiment, until the run changes.
-    pub(crate) experiment_outcome: RefCell<Option<Said>>,
+    pub(crate) experiment_outcome: RefCell<Option<LessonSentence>>,
     /// The current selection.
     pub selection: ArcRwSignal<Selection>,
     /// The span that the reader zoomed to; `None` while it follows the cursor.
@@ -89,7 +89,7 @@ pub struct LabState {
     /// The comparison with a second run.
     pub comparison: Comparison,
     /// The challenge, as encoded in the page.
-    pub(crate) encoded_challenge: Option<Sealed>,
+    pub(crate) encoded_challenge: Option<EncodedChallenge>,
     pub(super) challenge: OnceCell<Option<Challenge>>,
     /// The reader's progress in the challenge.
     pub(crate) attempt: ArcRwSignal<ChallengeAttempt>,
@@ -130,7 +130,7 @@ impl LabState {
             full_snapshot: RefCell::default(),
             charts: RefCell::default(),
             playing: ArcRwSignal::default(),
-            slowdown: ArcRwSignal::new(lab.slowed),
+            slowdown: ArcRwSignal::new(lab.slowdown),
             play_until: Cell::default(),
             experiment_outcome: RefCell::default(),
             selection: ArcRwSignal::default(),
@@ -216,8 +216,8 @@ impl LabState {
     }
 
     /// Returns the lesson's sentence for this moment, unless the run was changed.
-    pub(crate) fn lesson_sentence_at(&self, now: Time) -> Option<&Said> {
-        self.lesson_text.said_at(now).filter(|_| self.is_lesson_run.get())
+    pub(crate) fn lesson_sentence_at(&self, now: Time) -> Option<&LessonSentence> {
+        self.lesson_text.sentence_at(now).filter(|_| self.is_lesson_run.get())
     }
 
     /// Calls `work` with the run's past and scheduled actions.
@@ -249,7 +249,7 @@ impl LabState {
 
     /// Returns each server's values in the current snapshot, if the protocol replicates values.
     pub(crate) fn replicated_values(&self) -> Option<Arc<model::view::ValuesView>> {
-        let find = || self.with_run(|run| run.replicated_values(self.lesson_text.stake.copies())).map(Arc::new);
+        let find = || self.with_run(|run| run.replicated_values(self.lesson_text.stake.copies_key())).map(Arc::new);
         self.snapshot.get().values.get_or_init(find).clone()
     }
 
@@ -286,7 +286,7 @@ impl LabState {
 
     /// Returns the business figures that the lesson asks for.
     pub(crate) fn business_impact(&self) -> BusinessImpact {
-        let asked = self.lesson_text.stake.asked();
+        let asked = self.lesson_text.stake.impact_query();
         let query = ImpactQuery { period: self.judged_period().or(asked.period), ..asked };
         self.with_run(|run| run.business_impact(&query))
     }
@@ -347,7 +347,7 @@ pub(crate) struct ControlHooks {
     /// Returns what had just happened at a moment, and why.
     pub(crate) headline: fn(&LabState, Time) -> Option<Headline>,
     /// Returns the event for a lesson's sentence, or else for the run's headline.
-    pub(super) event_to_explain: fn(&LabState, Option<&Said>) -> Option<EventId>,
+    pub(super) event_to_explain: fn(&LabState, Option<&LessonSentence>) -> Option<EventId>,
     /// Rewrites a sentence in the lesson's terms, given the process names.
     pub(super) with_client_names: fn(&str, &[String], &People) -> String,
     /// Announces to screen readers what happened between two snapshots.

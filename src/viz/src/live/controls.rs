@@ -59,7 +59,7 @@ fn precompile_step(state: &LabState, nth: usize) -> bool {
         |state| drop(state.with_run(|run| run.notable_events(Time::ZERO, run.cursor_time().min(Time(500_000))))),
         |state| drop(crate::lab::hooks::headline(state, state.with_run(|run| run.cursor_time()))),
         |state| drop(state.full_snapshot()),
-        |state| drop(state.encoded_challenge.as_ref().map(labs::Sealed::open)),
+        |state| drop(state.encoded_challenge.as_ref().map(labs::EncodedChallenge::decode)),
         |state| drop(transport::render_status_line(state)),
         |state| drop(state.with_run(|run| run.scenario())),
     ];
@@ -83,7 +83,7 @@ fn attach(handle: &LabHandle) -> Subscriptions {
     all.effects.extend(keep_parts_drawn(figure, state, SCENE_PARTS.get()));
     motion::redraw_with_illustration(state);
     // The challenge was encoded when the page was built, so one that can't be decoded counts as none.
-    state.start_challenge(state.encoded_challenge.as_ref().and_then(|sealed| sealed.open().unwrap_or_default()));
+    state.start_challenge(state.encoded_challenge.as_ref().and_then(|sealed| sealed.decode().unwrap_or_default()));
     share_link::open_linked_run(handle);
     let (prose, heard) = prose::sync_text_controls(handle);
     all.effects.extend(prose);

@@ -5,7 +5,7 @@ use std::rc::Rc;
 use std::sync::Arc;
 
 use reactive_graph::prelude::*;
-use sim::{By, EventId, Span, Time};
+use sim::{EventId, Initiator, Span, Time};
 use wasm_bindgen::JsCast;
 use wasm_bindgen::closure::Closure;
 use web_sys::HtmlElement;
@@ -163,7 +163,7 @@ impl Playback {
                 let due = state.now() + Span((each / slowed) as u64);
                 state.seek_to_next_event();
                 if state.playing.get_untracked()
-                    && (state.slowdown.get_untracked() == state.lab().slowed || state.play_until.get().is_some())
+                    && (state.slowdown.get_untracked() == state.lab().slowdown || state.play_until.get().is_some())
                     && state.now() < due
                 {
                     state.advance(due.since(state.now()));
@@ -197,12 +197,12 @@ impl Playback {
         let lead = Span((LEAD_MS * IDLE_SPEEDUP * 1_000.0 / slowed) as u64);
         let soon = || {
             state.with_script(|script| {
-                script.iter().any(|act| act.by == By::Lesson && act.at > now && act.at <= now + lead)
+                script.iter().any(|act| act.by == Initiator::Lesson && act.at > now && act.at <= now + lead)
             })
         };
         let hastens = slowed > 1.0
             && self.quiet_stretch.1 > QUIET_MS
-            && state.slowdown.get_untracked() == state.lab().slowed
+            && state.slowdown.get_untracked() == state.lab().slowdown
             && !soon();
         if hastens { IDLE_SPEEDUP } else { 1.0 }
     }

@@ -82,7 +82,8 @@ fn yield_now() -> impl Future<Output = ()> {
 
 async fn open_in_steps(figure: HtmlElement) -> OpenLabResult {
     let code = figure.get_attribute("data-lab").ok_or("There is no lab here.")?;
-    let (mut lab, sealed) = labs::decode_own(&decode_base64url(&code)?).map_err(|problem| problem.to_string())?;
+    let (mut lab, sealed) =
+        labs::decode_trusted_lab(&decode_base64url(&code)?).map_err(|problem| problem.to_string())?;
     let caption = figure.query_selector("[data-caption]").ok().flatten();
     lab.caption = caption.and_then(|place| place.get_attribute("data-caption")).unwrap_or_default();
     yield_now().await;

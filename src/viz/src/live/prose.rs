@@ -4,14 +4,14 @@
 use std::cell::RefCell;
 use std::rc::Rc;
 
-use labs::{Said, pace};
+use labs::{LessonSentence, slowdown_to_fit};
 use model::Op;
 use model::scenario::Scheduled;
 use reactive_graph::effect::ImmediateEffect;
 use reactive_graph::prelude::*;
 use registry::Scenario;
 use send_wrapper::SendWrapper;
-use sim::{Action, By, Span, Time};
+use sim::{Action, Initiator, Span, Time};
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement, HtmlInputElement};
 
@@ -84,7 +84,7 @@ impl ProseSwitch {
     fn of(place: &HtmlElement) -> Self {
         let mut switch = Self { buttons: Vec::new(), actions: Vec::new() };
         for_each_match(place, "button", |button| {
-            if let Ok(act) = labs::decode_act(&button.get_attribute("data-value").unwrap_or_default()) {
+            if let Ok(act) = labs::decode_action(&button.get_attribute("data-value").unwrap_or_default()) {
                 switch.buttons.push(button.clone());
                 switch.actions.push(act);
             }
@@ -121,7 +121,7 @@ fn has_same_settings(one: &Scenario, other: &Scenario) -> bool {
 
 /// Returns the lesson's scripted actions, which a setting can also move.
 fn scripted_actions(scenario: &Scenario) -> impl Iterator<Item = &Scheduled> {
-    scenario.script.iter().filter(|step| step.by == By::Lesson)
+    scenario.script.iter().filter(|step| step.by == Initiator::Lesson)
 }
 
 /// Updates a control to show its setting's current value.
@@ -171,22 +171,24 @@ fn run_step(state: &LabState, code: &str, is_first: bool) -> bool {
         }
         ("+", Some(span)) if is_first => state.skip_beyond_playback(span),
         ("+", Some(span)) => state.skip_ahead(span),
-        ("!", span) => state.play_to(span.map(|span| (state.now() + span, state.lab().slowed.min(pace(span))))),
-        _ => return labs::decode_act(code).is_ok_and(|action| state.apply_action(action)),
+        ("!", span) => {
+            state.play_to(span.map(|span| (state.now() + span, state.lab().slowdown.min(slowdown_to_fit(span)))))
+        }
+        _ => return labs::decode_action(code).is_ok_and(|action| state.apply_action(action)),
     }
     true
 }
 
 /// Runs the steps of a control. If all succeed, its `outcome` becomes the sentence under the picture.
 pub(super) fn run_steps(state: &LabState, steps: &str, outcome: Option<String>, is_switch: bool) {
-    let is_done = match labs::decode_act(steps) {
+    let is_done = match labs::decode_action(steps) {
         Ok(action) if is_switch && outcome.is_none() && !steps.contains(' ') => state.apply_switch(action),
         // After a refused step, the rest would not do what the text says.
         _ => steps.split(' ').enumerate().all(|(nth, code)| run_step(state, code, nth == 0)),
     };
     if is_done && let Some(text) = outcome {
         let at = state.play_until.get().map_or(state.now(), |(at, _)| at);
-        state.experiment_outcome.replace(Some(Said { at, text, ..Said::default() }));
+        state.experiment_outcome.replace(Some(LessonSentence { at, text, ..LessonSentence::default() }));
         state.refresh();
     }
 }

@@ -1,7 +1,7 @@
 //! A challenge: its goals, checked live against the run, its fault budget, its hints, and a solution that plays in
 //! the reader's own lab. Once it is passed, the minimal actions that pass it are listed.
 
-use check::{Finding, Mark, Meter, Progress, Unit};
+use check::{Finding, GoalProgress, GoalState, Meter, Unit};
 use maud::{Markup, html};
 use model::scenario::Scheduled;
 use reactive_graph::prelude::*;
@@ -17,12 +17,12 @@ use crate::stage::words;
 /// meanwhile. Beside the challenge's own list of goals, the styles show only the score.
 pub(crate) fn render_progress_line(state: &LabState) -> Markup {
     let (trial, Some(challenge)) = (state.attempt.get(), state.challenge()) else { return html! {} };
-    let standing = trial.progress.as_ref().map_or(&[][..], Progress::goals);
+    let standing = trial.progress.as_ref().map_or(&[][..], GoalProgress::goals);
     let all = || challenge.goals.iter().zip(standing);
-    let to_reach = || all().filter(|(_, (mark, _))| matches!(mark, Mark::Open | Mark::Reached(_)));
-    let lost = all().find(|(_, (mark, _))| matches!(mark, Mark::Lost(_)));
-    let open = to_reach().enumerate().find(|(_, (_, (mark, _)))| *mark == Mark::Open);
-    let kept: Vec<_> = all().filter(|(_, (mark, _))| *mark == Mark::Kept).map(|(goal, _)| &goal.text).collect();
+    let to_reach = || all().filter(|(_, (mark, _))| matches!(mark, GoalState::Open | GoalState::Reached(_)));
+    let lost = all().find(|(_, (mark, _))| matches!(mark, GoalState::Lost(_)));
+    let open = to_reach().enumerate().find(|(_, (_, (mark, _)))| *mark == GoalState::Open);
+    let kept: Vec<_> = all().filter(|(_, (mark, _))| *mark == GoalState::Kept).map(|(goal, _)| &goal.text).collect();
     let left = challenge.fault_budget.saturating_sub(trial.faults_used);
     html! {
         @if let Some((goal, _)) = lost {
@@ -32,7 +32,7 @@ pub(crate) fn render_progress_line(state: &LabState) -> Markup {
                 b { "Challenge" } " "
                 @match to_reach().count() {
                     1 => "Goal not reached yet",
-                    count => { (to_reach().filter(|(_, (mark, _))| *mark != Mark::Open).count()) " of " (count) " goals reached" }
+                    count => { (to_reach().filter(|(_, (mark, _))| *mark != GoalState::Open).count()) " of " (count) " goals reached" }
                 }
                 @if !kept.is_empty() { ", no rule broken" }
             }
@@ -67,12 +67,12 @@ pub(crate) const PARTS: [Part; 5] = [
 fn render_goal_list(state: &LabState) -> Markup {
     let trial = state.attempt.get();
     let goals = state.challenge().map_or(&[][..], |c| &c.goals);
-    let standing = trial.progress.as_ref().map_or(&[][..], Progress::goals);
+    let standing = trial.progress.as_ref().map_or(&[][..], GoalProgress::goals);
     html! {
         @for (nth, goal) in goals.iter().enumerate() {
             @match standing.get(nth) {
                 Some((mark, finding)) => (render_goal(state, &goal.text, *mark, finding.as_ref())),
-                None => (render_goal(state, &goal.text, Mark::Open, None)),
+                None => (render_goal(state, &goal.text, GoalState::Open, None)),
             }
         }
     }
@@ -80,8 +80,8 @@ fn render_goal_list(state: &LabState) -> Markup {
 
 fn render_verdict(state: &LabState) -> Markup {
     let trial = state.attempt.get();
-    let passed = trial.progress.as_ref().is_some_and(Progress::passed);
-    let lost = trial.progress.as_ref().is_some_and(Progress::lost);
+    let passed = trial.progress.as_ref().is_some_and(GoalProgress::is_passed);
+    let lost = trial.progress.as_ref().is_some_and(GoalProgress::is_lost);
     html! {
         @if trial.progress.is_none() { "You’ve changed the lab’s setup. Start again to attempt the challenge." }
         @else if passed && trial.shows_solution { "The solution has reached every goal." }
@@ -154,23 +154,23 @@ fn render_revealed_hints(state: &LabState) -> Markup {
     }
 }
 
-fn render_goal(state: &LabState, text: &str, mark: Mark, finding: Option<&Finding>) -> Markup {
+fn render_goal(state: &LabState, text: &str, mark: GoalState, finding: Option<&Finding>) -> Markup {
     let (class, icon_name, note) = match mark {
-        Mark::Open => ("", "", finding.map(|finding| goal_progress_text(state, finding)).unwrap_or_default()),
-        Mark::Reached(at) => ("is-reached", "ok", ["reached at ", &state.format_time(at)].concat()),
-        Mark::Kept if state.attempt.with(|trial| trial.progress.as_ref().is_some_and(Progress::passed)) => {
+        GoalState::Open => ("", "", finding.map(|finding| goal_progress_text(state, finding)).unwrap_or_default()),
+        GoalState::Reached(at) => ("is-reached", "ok", ["reached at ", &state.format_time(at)].concat()),
+        GoalState::Kept if state.attempt.with(|trial| trial.progress.as_ref().is_some_and(GoalProgress::is_passed)) => {
             ("is-kept", "ok", "kept".to_owned())
         }
-        Mark::Kept => ("is-kept", "ok", "OK so far".to_owned()),
-        Mark::Lost(at) => ("is-lost", "crash", ["lost at ", &state.format_time(at)].concat()),
+        GoalState::Kept => ("is-kept", "ok", "OK so far".to_owned()),
+        GoalState::Lost(at) => ("is-lost", "crash", ["lost at ", &state.format_time(at)].concat()),
     };
-    let meter = finding.and_then(|f| f.progress).filter(|_| mark == Mark::Open);
+    let meter = finding.and_then(|f| f.progress).filter(|_| mark == GoalState::Open);
     html! {
         li class=(class) {
             @if icon_name.is_empty() { span.todo {} } @else { (icon::icon(icon_name)) }
             span { (words::render_caption(text)) }
             output { (note) }
-            @if let Some(Meter { got, wanted, .. }) = meter {
+            @if let Some(Meter { current: got, target: wanted, .. }) = meter {
                 svg.meter viewBox="0 0 100 4" preserveAspectRatio="none" aria-hidden="true" {
                     rect.meter-track width="100" height="1" y="3" {}
                     rect.meter-done width=(Coord(got.min(wanted) as f32 / wanted.max(1) as f32 * 100.0)) height="4" {}
@@ -183,21 +183,23 @@ fn render_goal(state: &LabState, text: &str, mark: Mark, finding: Option<&Findin
 fn goal_progress_text(state: &LabState, finding: &Finding) -> String {
     let has_ended = !state.missed_goal_texts().is_empty();
     let found = match finding.progress {
-        Some(Meter { got, wanted, unit: Unit::Micros }) if wanted < 1_000_000 => {
+        Some(Meter { current: got, target: wanted, unit: Unit::Micros }) if wanted < 1_000_000 => {
             format!("{} of {} ms", got / 1_000, wanted / 1_000)
         }
-        Some(Meter { got, wanted, unit: Unit::Micros }) => {
+        Some(Meter { current: got, target: wanted, unit: Unit::Micros }) => {
             let tenths = |us: u64| format!("{}.{}", us / 1_000_000, us / 100_000 % 10);
             format!("{} of {} s", tenths(got), tenths(wanted))
         }
         // Any success at all reaches this goal, so there is nothing to count.
-        Some(Meter { wanted: 1, unit: Unit::Percent, .. }) => return String::new(),
-        Some(Meter { got, wanted, unit: Unit::Percent }) => format!("{got} %, needs {wanted} %"),
-        Some(Meter { got, wanted, unit: Unit::Count }) => format!("{got} of {wanted}"),
-        None if finding.awaits_event() => return if has_ended { "never happened" } else { "" }.to_owned(),
-        None => state.in_lesson_terms(&finding.found, &words::process_names(&state.snapshot.get_untracked().view)),
+        Some(Meter { target: 1, unit: Unit::Percent, .. }) => return String::new(),
+        Some(Meter { current: got, target: wanted, unit: Unit::Percent }) => format!("{got} %, needs {wanted} %"),
+        Some(Meter { current: got, target: wanted, unit: Unit::Count }) => format!("{got} of {wanted}"),
+        None if finding.is_awaiting_event() => return if has_ended { "never happened" } else { "" }.to_owned(),
+        None => {
+            state.in_lesson_terms(&finding.description, &words::process_names(&state.snapshot.get_untracked().view))
+        }
     };
-    let when = if !finding.known && finding.progress.is_none() {
+    let when = if !finding.is_known && finding.progress.is_none() {
         // It says why it isn't known.
         ""
     } else if has_ended {

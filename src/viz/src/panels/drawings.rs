@@ -32,6 +32,6 @@ pub fn render_strip_below_picture(state: &LabState) -> Markup {
             Some(Holdings::Latencies) => (latencies::render_latency_bars(state)),
             None => {},
         }
-        @if let Some(words) = &stake.standstill { (standstill::render_total_stall_time(state, words)) }
+        @if let Some(words) = &stake.outage_label { (standstill::render_total_stall_time(state, words)) }
     }
 }

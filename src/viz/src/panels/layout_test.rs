@@ -8,7 +8,7 @@ use super::history::draw::{HistoryPicture, PictureWidth};
 use super::history::verdicts::Verdicts;
 use super::{charts, clients, diagram};
 use crate::canvas::audit::audit;
-use crate::lab::fixture::{course_boards, course_labs, start_lab_with_settings};
+use crate::lab::fixture::{course_history_exercises, course_labs, start_lab_with_settings};
 use crate::lab::sheet::Sheet;
 use crate::lab::snapshot::compute_details;
 use crate::lab::state::Selection;
@@ -37,7 +37,7 @@ fn the_details_of_each_protocol_are_legible() {
                 name.clone_into(&mut block.lab.scenario.nodes[0]);
             }
             let (state, end) =
-                (start_lab_with_settings(&block, &[]), block.lesson_text.answered.unwrap_or(block.lab.poster));
+                (start_lab_with_settings(&block, &[]), block.lesson_text.answer_time.unwrap_or(block.lab.poster));
             state.compute_details.set(Some(compute_details));
             state.open_sheet.set(Some(Sheet::Messages));
             // Acting in the past starts a second run.
@@ -67,15 +67,19 @@ fn the_details_of_each_protocol_are_legible() {
 #[test]
 fn each_history_is_legible() {
     let mut faults = Vec::new();
-    for (board, name) in course_boards().flat_map(|board| [(board, None), (board, Some(LONG_NAME))]) {
-        let board = &mut board.clone();
+    for (exercise, name) in
+        course_history_exercises().flat_map(|exercise| [(exercise, None), (exercise, Some(LONG_NAME))])
+    {
+        let exercise = &mut exercise.clone();
         if let Some(name) = name {
-            name.clone_into(&mut board.processes[0]);
+            name.clone_into(&mut exercise.processes[0]);
         }
-        let verdicts = &Verdicts::judge(board, &board.acts);
-        let picture = HistoryPicture { board, operations: &board.acts, verdicts, selected: None, is_editable: true };
+        let verdicts = &Verdicts::judge(exercise, &exercise.operations);
+        let picture =
+            HistoryPicture { exercise, operations: &exercise.operations, verdicts, selected: None, is_editable: true };
         for width in [PictureWidth::Column, PictureWidth::BesideAnswers, PictureWidth::Narrow] {
-            faults.extend(faults_of(&format!("{}, {width:?}, {name:?}", board.id), name, &|| picture.draw(width, "")));
+            faults
+                .extend(faults_of(&format!("{}, {width:?}, {name:?}", exercise.id), name, &|| picture.draw(width, "")));
         }
     }
     assert!(faults.is_empty(), "{}", faults.join("\n"));

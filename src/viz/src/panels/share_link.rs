@@ -2,7 +2,7 @@
 
 use core::cell::RefCell;
 
-use labs::{Lab, link};
+use labs::{Lab, share_link};
 use reactive_graph::prelude::*;
 use registry::Scenario;
 use sim::Time;
@@ -57,13 +57,14 @@ pub(crate) fn open_linked_run(handle: &LabHandle) {
     let is_landing = figure.has_attribute("data-landing");
     let _ = figure.remove_attribute("data-landing");
     let address = document().url().unwrap_or_default();
-    let Some(asked) = link::read(&address).filter(|asked| asked.lab == lab.id && !asked.run.is_empty()) else {
+    let Some(asked) = share_link::parse(&address).filter(|asked| asked.lab_id == lab.id && !asked.run_code.is_empty())
+    else {
         return;
     };
     if LAST_OPENED_ADDRESS.replace(address.clone()) == address && !is_landing {
         return;
     }
-    match decode_run(lab, &asked.run) {
+    match decode_run(lab, &asked.run_code) {
         Ok((scenario, moment)) => {
             handle.state.playing.set(false);
             handle.state.restart_scenario_at(&scenario, moment);
@@ -99,7 +100,7 @@ fn show_link_error(figure: &HtmlElement, why: &str) {
 /// Returns a link to the start of this run, or nothing if it is the lesson's.
 pub(crate) fn changed_run_link(state: &LabState) -> String {
     let lab = state.lab();
-    let link = |scenario: &_| (*scenario != lab.scenario).then(|| link::to("", &lab.id, scenario, Time::ZERO));
+    let link = |scenario: &_| (*scenario != lab.scenario).then(|| share_link::build("", &lab.id, scenario, Time::ZERO));
     state.scenario.try_with(link).flatten().unwrap_or_default()
 }
 
@@ -107,5 +108,5 @@ pub(crate) fn changed_run_link(state: &LabState) -> String {
 pub fn current_moment_url(state: &LabState) -> String {
     let at = state.snapshot.with_untracked(|s| s.view.at);
     let page = document().url().unwrap_or_default();
-    state.scenario.try_with(|scenario| link::to(&page, &state.lab().id, scenario, at)).unwrap_or_default()
+    state.scenario.try_with(|scenario| share_link::build(&page, &state.lab().id, scenario, at)).unwrap_or_default()
 }

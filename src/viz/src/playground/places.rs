@@ -7,7 +7,7 @@ use core::f32::consts::PI;
 use core::fmt;
 
 use registry::Scenario;
-use sim::{Change, Latency, ProcessId, Span};
+use sim::{Latency, LinkOverride, ProcessId, Span};
 
 use crate::canvas::{Point, point};
 use crate::dom::number::sin_cos;
@@ -124,8 +124,9 @@ impl Places {
 
     /// Sets a valid scenario's link latencies from these places, and keeps other link settings.
     pub fn apply_delays(&self, scenario: &mut Scenario) {
-        let with =
-            |(from, to, latency)| (from, to, Change { latency: Some(latency), ..link_overrides(scenario, from, to) });
+        let with = |(from, to, latency)| {
+            (from, to, LinkOverride { latency: Some(latency), ..link_overrides(scenario, from, to) })
+        };
         let mut links: Vec<_> = self.link_latencies(scenario).into_iter().map(with).collect();
         links.extend(scenario.network.links.iter().filter(|(from, to, _)| self.delay_between(*from, *to).is_none()));
         scenario.network.links = links;
@@ -177,7 +178,7 @@ fn free_point_near(taken: &[GridPoint], wanted: GridPoint) -> GridPoint {
 pub fn reset_link_latencies(scenario: &mut Scenario) {
     scenario.network.links.retain_mut(|(_, _, change)| {
         change.latency = None;
-        *change != Change::default()
+        *change != LinkOverride::default()
     });
 }
 
@@ -188,18 +189,18 @@ pub(crate) fn linked_pairs(scenario: &Scenario) -> Vec<(ProcessId, ProcessId)> {
     all.flat_map(|b| ids().take(b.index()).map(move |a| (a, b))).filter(|&(a, b)| linked(a, b)).collect()
 }
 
-fn link_overrides(scenario: &Scenario, from: ProcessId, to: ProcessId) -> Change {
+fn link_overrides(scenario: &Scenario, from: ProcessId, to: ProcessId) -> LinkOverride {
     scenario
         .network
         .links
         .iter()
         .find(|link| (link.0, link.1) == (from, to))
-        .map_or_else(Change::default, |link| link.2)
+        .map_or_else(LinkOverride::default, |link| link.2)
 }
 
 /// Returns the initial latency of one direction of a link.
 pub(crate) fn initial_link_latency(scenario: &Scenario, from: ProcessId, to: ProcessId) -> Latency {
-    scenario.network.quality.with(link_overrides(scenario, from, to)).latency
+    scenario.network.quality.with_override(link_overrides(scenario, from, to)).latency
 }
 
 /// Returns a message's typical transit time.

@@ -53,7 +53,7 @@ pub fn render_playground_poster(starts: &[ProtocolPreset], scenario: &Scenario, 
     let mut run = lab.start();
     let lesson_text = presentation::drawings_for(&lab, &run);
     run.seek(at);
-    let code = labs::encode(&Lab { caption: String::new(), ..lab.clone() });
+    let code = labs::encode_lab(&Lab { caption: String::new(), ..lab.clone() });
     let mut state = LabState::new(lab, run);
     state.set_lesson_text(lesson_text);
     state.hooks.set(Some(&POSTER_HOOKS));
@@ -90,7 +90,7 @@ fn render_header_placeholder(sentence: &Sentence, starts: &[ProtocolPreset]) -> 
             h1 id={ (PLAYGROUND_LAB_ID) "-title" } data-sentence { (sentence.render_placeholder()) }
             @for ProtocolPreset { lab, places } in starts {
                 data hidden value=(lab.scenario.protocol.name()) title=(lab.title) data-start-places=(places)
-                    data-start=(labs::encode(&Lab { caption: String::new(), ..lab.clone() })) { (lab.caption) }
+                    data-start=(labs::encode_lab(&Lab { caption: String::new(), ..lab.clone() })) { (lab.caption) }
             }
             div.plate-acts {
                 button.btn.is-quiet type="button" data-do="share" disabled { (icon("share")) "Share" }

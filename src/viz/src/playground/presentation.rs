@@ -6,7 +6,7 @@ use labs::{Lab, Size};
 use model::view::Summary;
 use model::view::scene::SceneKind;
 use registry::{Run, Scenario};
-use sim::{Action, By, Time};
+use sim::{Action, Initiator, Time};
 
 use super::sentence::Sentence;
 use crate::stage::picture::fits_rows;
@@ -26,7 +26,7 @@ pub fn build_lab(start: &Lab, scenario: Scenario, poster: Time) -> Lab {
         size: Size::Small,
         panels: start.panels.clone(),
         controls: start.controls.clone(),
-        slowed: start.slowed,
+        slowdown: start.slowdown,
         challenge: None,
     }
 }
@@ -35,7 +35,7 @@ pub fn build_lab(start: &Lab, scenario: Scenario, poster: Time) -> Lab {
 pub fn drawings_for(lab: &Lab, run: &Run) -> LessonText {
     let scenario = &lab.scenario;
     let mut stake = Stake::default();
-    if let Some(scene) = Drawing::scene_of(run) {
+    if let Some(scene) = Drawing::first_supported_by(run) {
         stake.holdings = Some(Holdings::Scene(scene));
     } else if run.summary() != Summary::default() {
         stake.holdings = Some(Holdings::Figures);
@@ -59,10 +59,11 @@ fn is_quiet(scenario: &Scenario) -> bool {
 
 /// Returns the key that all the lesson's scripted requests use, if there is one and clients send no others.
 fn sole_requested_key(scenario: &Scenario) -> Option<String> {
-    let mut keys = scenario.script.iter().filter(|act| act.by == By::Lesson).filter_map(|act| match &act.action {
-        Action::Request { op, .. } => op.key(),
-        _ => None,
-    });
+    let mut keys =
+        scenario.script.iter().filter(|act| act.by == Initiator::Lesson).filter_map(|act| match &act.action {
+            Action::Request { op, .. } => op.key(),
+            _ => None,
+        });
     let first = keys.next()?;
     (is_quiet(scenario) && keys.all(|key| key == first)).then(|| first.to_owned())
 }

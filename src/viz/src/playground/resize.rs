@@ -9,7 +9,7 @@ use model::op::Admin;
 use model::scenario::{CLIENTS_MAX, ClientConfig, NODES_MAX};
 use model::settings::{FieldRef, Table, entries};
 use registry::Scenario;
-use sim::{Action, Pick, ProcessId, Span, Target};
+use sim::{Action, MessageSelector, ProcessId, Span, Target};
 
 /// A scenario with another number of nodes.
 pub struct ResizedScenario {
@@ -188,11 +188,13 @@ impl IdMap<'_> {
             }
             Action::HealAll => Some(()),
             Action::Shape { from, to, .. } => self.remap_link_ends(from, to),
-            Action::DropMessage(pick) | Action::DuplicateMessage(pick) | Action::DelayMessage { pick, .. } => {
+            Action::DropMessage(pick)
+            | Action::DuplicateMessage(pick)
+            | Action::DelayMessage { selector: pick, .. } => {
                 match pick {
                     // Message ids change when the processes do.
-                    Pick::Id(_) => None,
-                    Pick::Fitting { from, to, .. } => self.remap_link_ends(from, to),
+                    MessageSelector::Id(_) => None,
+                    MessageSelector::Matching { from, to, .. } => self.remap_link_ends(from, to),
                 }
             }
             Action::Request { to, op: Op::Admin(admin) } => self.remap_target(to).and(self.remap_admin_op(admin)),
@@ -203,11 +205,11 @@ impl IdMap<'_> {
             | Action::Pause(who)
             | Action::Resume(who)
             | Action::Request { to: who, .. }
-            | Action::CrashTorn { who, .. }
-            | Action::SetFsync { who, .. }
-            | Action::Slow { who, .. }
-            | Action::SetClock { who, .. }
-            | Action::Expire { who, .. } => self.remap_target(who),
+            | Action::CrashTorn { target: who, .. }
+            | Action::SetFsync { target: who, .. }
+            | Action::Slow { target: who, .. }
+            | Action::SetClock { target: who, .. }
+            | Action::Expire { target: who, .. } => self.remap_target(who),
         }
     }
 

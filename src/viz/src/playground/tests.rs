@@ -5,7 +5,7 @@ use model::op::{Admin, Op, OpKind};
 use model::scenario::Scheduled;
 use model::{dials, settings};
 use registry::{ProtocolConfig, Scenario, random};
-use sim::{Action, By, Change, Latency, ProcessId, Share, Span, Target, Time};
+use sim::{Action, Initiator, Latency, LinkOverride, ProcessId, Share, Span, Target, Time};
 
 use super::map::{self, Map};
 use super::places::{self, Places};
@@ -99,7 +99,7 @@ fn a_link_that_loses_messages_still_does_when_a_node_is_moved() {
     far().1.apply_delays(&mut scenario);
     assert_eq!(scenario.network.links[0].2.loss, Some(Share(50_000)));
     places::reset_link_latencies(&mut scenario);
-    assert_eq!(scenario.network.links, [(A, B, Change { loss: Some(Share(50_000)), ..Change::default() })]);
+    assert_eq!(scenario.network.links, [(A, B, LinkOverride { loss: Some(Share(50_000)), ..LinkOverride::default() })]);
 }
 
 /// Where everything is drawn on a map.
@@ -159,7 +159,7 @@ fn acts_follow_the_processes_that_they_name() {
     let ids = |ids: &[u8]| ids.iter().map(|id| Target::from(ProcessId(*id))).collect::<Vec<_>>();
     let acts =
         [Action::Crash(ProcessId(4).into()), Action::Partition { groups: vec![ids(&[0, 5]), ids(&[1, 2, 3, 4])] }];
-    scenario.script = acts.map(|action| Scheduled { at: Time(1), by: By::Reader, action }).into();
+    scenario.script = acts.map(|action| Scheduled { at: Time(1), by: Initiator::Reader, action }).into();
     let more = with_node_count(&scenario, 6).unwrap();
     assert_eq!(more.scenario.nodes, ["A", "B", "C", "D", "E", "F"]);
     assert_eq!(more.scenario.script[1].action, Action::Partition { groups: vec![ids(&[0, 6]), ids(&[1, 2, 3, 4, 5])] });

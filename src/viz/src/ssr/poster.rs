@@ -32,7 +32,7 @@ pub fn render_poster(lab: &Lab, lesson_text: &LessonText, run: &mut Run, inserts
     let state = start();
     key::expect_entries(&state, &key::find_expected_entries(&start()));
     let inside = render_figure_content(&state, inserts).into_string();
-    let code = labs::encode(&Lab { caption: String::new(), ..lab.clone() });
+    let code = labs::encode_lab(&Lab { caption: String::new(), ..lab.clone() });
     let lesson_text = labs::encode_lesson_text(lesson_text);
     let (class, id) =
         ([figure_class(lab.size), if lab.challenge.is_some() { " has-challenge" } else { "" }].concat(), &lab.id);
@@ -85,7 +85,7 @@ mod tests {
             assert!(html.contains("data-cut=\"both\""));
             let code = html.split("data-lab=\"").nth(1).and_then(|rest| rest.split('"').next()).unwrap();
             assert!(html.contains(&format!("data-caption=\"{}\"", lab.caption)));
-            assert_eq!(labs::decode(code), Ok(Lab { caption: String::new(), ..lab }));
+            assert_eq!(labs::decode_lab(code), Ok(Lab { caption: String::new(), ..lab }));
         }
     }
 }

@@ -34,7 +34,7 @@ impl<'a> Person<'a> {
 
     fn outcome_text(&self) -> &'a str {
         self.last_outcome.map_or("", |verdict| {
-            self.people.word_for(verdict).unwrap_or(match verdict {
+            self.people.label_for(verdict).unwrap_or(match verdict {
                 Verdict::Ok => "served",
                 Verdict::Failed => "turned away",
                 Verdict::Unknown => "doesn’t know",
@@ -103,7 +103,7 @@ impl<'a> Person<'a> {
                         .then(note, " ms")
                         .with_min_width(width)
                 };
-                if self.people.named.is_empty() {
+                if self.people.names.is_empty() {
                     label = label.or(with_wait(plain.clone().line(note, op)));
                 }
                 label = label.or(with_wait(plain.clone())).or(plain.clone().line(note, "waiting"));
@@ -146,7 +146,7 @@ mod tests {
     #[test]
     fn somebody_who_was_answered_is_seen_to_wait_only_if_that_takes_a_moment() {
         let people =
-            People { named: vec![(ProcessId(5), "Ana".into())], served: "has paid".into(), ..People::default() };
+            People { names: vec![(ProcessId(5), "Ana".into())], served_label: "has paid".into(), ..People::default() };
         let waits = |ended, ms: u64, slowed| {
             let waiting = Some(("card + 30".to_owned(), Time(1_000_000 - ms * 1_000)));
             let groups = Vec::new();

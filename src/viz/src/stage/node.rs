@@ -6,7 +6,7 @@ use std::sync::LazyLock;
 
 use maud::{Markup, html};
 use model::view::{ClientView, MachineView, NodeView, Role, Status, TimerView, Verdict, View};
-use sim::world::WORK;
+use sim::world::SLOWDOWN_UNIT;
 use sim::{Span, Time};
 
 use crate::canvas::fingerprint::{fingerprint, hash_point, hash_text};
@@ -119,7 +119,7 @@ pub(crate) fn describe_faults(view: &NodeView) -> String {
         out.push_str(text);
     };
     if slowdown > 0 {
-        add(&format!("{} ms a step", u64::from(slowdown) * WORK.0 / 1_000));
+        add(&format!("{} ms a step", u64::from(slowdown) * SLOWDOWN_UNIT.0 / 1_000));
     }
     if fsync_lies {
         add("disk lies");

@@ -3,7 +3,7 @@
 
 use core::fmt::Write as _;
 
-use labs::{Drawing, Ledger, People, Shelf, Stake, Tally, Thing};
+use labs::{Drawing, Inventory, ItemIcon, Ledger, People, Stake, Tally};
 use maud::{Markup, html};
 use model::headline::format_span;
 use model::view::{BusinessImpact, LedgerRow, LedgerView, OutcomeCounts, StockView, Verdict};
@@ -19,7 +19,7 @@ use crate::stage::words::{process_names, render_caption};
 /// Draws the strip, or nothing if the lesson has no tallies, shelf or ledger.
 pub(crate) fn render_business_impact(state: &LabState) -> Markup {
     let (stake, snapshot) = (&state.lesson_text.stake, state.snapshot.get());
-    if stake.tallies.is_empty() && stake.shelf.is_none() && stake.ledger.is_none() {
+    if stake.tallies.is_empty() && stake.inventory.is_none() && stake.ledger.is_none() {
         return html! {};
     }
     let (now, names) = (state.business_impact(), process_names(&snapshot.view));
@@ -31,7 +31,7 @@ pub(crate) fn render_business_impact(state: &LabState) -> Markup {
     );
     // A trace draws the ledger's entries and totals itself.
     let ledger = stake.ledger.as_ref().filter(|_| stake.picture != Some(Drawing::Trace));
-    if stake.tallies.is_empty() && stake.shelf.is_none() && ledger.is_none() {
+    if stake.tallies.is_empty() && stake.inventory.is_none() && ledger.is_none() {
         return html! { p.vh { (business_impact_text(stake, &now, &names)) } };
     }
     html! {
@@ -51,7 +51,7 @@ pub(crate) fn render_business_impact(state: &LabState) -> Markup {
                     @if is_scaled { "Each stroke stands for " (worth) "." }
                 }
             }
-            @if let Some(words) = &stake.shelf { (render_stock_per_side(words, &now, &names)) }
+            @if let Some(words) = &stake.inventory { (render_stock_per_side(words, &now, &names)) }
             @if let Some(words) = ledger { (render_ledger(words, &now.ledger, &stake.people, snapshot.end)) }
         }
     }
@@ -75,7 +75,7 @@ pub(super) fn are_tallies_in_scene(state: &LabState) -> bool {
     let stake = &state.lesson_text.stake;
     matches!(stake.picture, Some(Drawing::Queue | Drawing::Trace))
         && (1..=TALLIES_MAX).contains(&stake.tallies.len())
-        && stake.shelf.is_none()
+        && stake.inventory.is_none()
         && stake.ledger.is_none()
         && state.snapshot.get().view.nodes.iter().any(|node| node.is_hidden_while_healthy)
         && state.judged_period().is_none()
@@ -94,7 +94,7 @@ fn units_per_tally_mark(counts: impl Iterator<Item = u32>) -> u32 {
 /// Labels the requests that didn't succeed. The lesson's words are for refusals, and a timeout isn't one.
 pub(super) fn unsuccessful_label(words: &Tally, one: OutcomeCounts) -> &str {
     match (one.refused_or_failed, one.timed_out) {
-        (_, 0) => &words.refused,
+        (_, 0) => &words.refused_label,
         (0, _) => "No answer",
         _ => "Unconfirmed",
     }
@@ -106,7 +106,7 @@ fn render_tally(words: &Tally, one: OutcomeCounts, worth: u32) -> Markup {
     let all = no + one.timed_out.div_ceil(worth);
     html! {
         div.tally {
-            b { (render_caption(&words.accepted)) }
+            b { (render_caption(&words.accepted_label)) }
             (draw_tally_area(&html! { path.is-yes d=(tally_marks_path(0, yes, 0.0)) {} }))
             b { (one.succeeded) }
             span { (render_caption(unsuccessful_label(words, one))) }
@@ -122,7 +122,7 @@ fn render_outcome_bar(words: &Tally, one: OutcomeCounts) -> Markup {
     let share = |count: u32| Percent(count as f32 / (yes + no).max(1) as f32);
     html! {
         div {
-            p { b { (render_caption(&words.accepted)) } " " b { (yes) } }
+            p { b { (render_caption(&words.accepted_label)) } " " b { (yes) } }
             svg { rect width=(share(yes)) height="100%" {} rect.is-no x=(share(yes)) width=(share(no)) height="100%" {} }
             p.is-no[no > 0] { span { (render_caption(unsuccessful_label(words, one))) } " " span { (no) } }
         }
@@ -164,16 +164,16 @@ pub(crate) const ITEM_WIDTH: f32 = 34.0;
 pub(crate) const ITEM_HEIGHT: f32 = 42.0;
 
 /// Draws a shelf for each side of a partition.
-fn render_stock_per_side(words: &Shelf, now: &BusinessImpact, names: &[String]) -> Markup {
+fn render_stock_per_side(words: &Inventory, now: &BusinessImpact, names: &[String]) -> Markup {
     let sides = &now.stock_per_partition;
     html! {
         div.shelves {
             @for side in sides {
                 div.shelf {
                     @let (who, _) = shelf_subject_and_verb(words, side, sides.len(), names);
-                    p.shelf-head { b { (who) @if !who.is_empty() { ":" } } " " span { (render_caption(&words.things)) } }
+                    p.shelf-head { b { (who) @if !who.is_empty() { ":" } } " " span { (render_caption(&words.items_label)) } }
                     strong { (format_signed(side.net_stock())) }
-                    (draw_stock_icons(words.thing, side))
+                    (draw_stock_icons(words.icon, side))
                     p.shelf-note {
                         @if side.sold > 0 { span { (side.sold) " sold" } }
                         @if side.oversold > 0 { " " span.is-owed { (side.oversold) " sold, but never existed" } }
@@ -196,7 +196,12 @@ fn unnoticed_oversold_count(now: &BusinessImpact) -> Option<u32> {
 }
 
 /// Returns a shelf's heading: `The west sees`, `Both sides see`, `A sees`.
-fn shelf_subject_and_verb(words: &Shelf, side: &StockView, sides: usize, names: &[String]) -> (String, &'static str) {
+fn shelf_subject_and_verb(
+    words: &Inventory,
+    side: &StockView,
+    sides: usize,
+    names: &[String],
+) -> (String, &'static str) {
     if let Some((name, _)) = words.sides.iter().find(|(_, members)| *members == side.partition_servers) {
         return (name.clone(), " sees");
     }
@@ -219,7 +224,7 @@ pub(super) fn format_signed(number: i64) -> String {
 }
 
 /// Draws items in stock solid, sold ones pale and oversold ones dashed. Large counts become tally marks.
-fn draw_stock_icons(thing: Thing, side: &StockView) -> Markup {
+fn draw_stock_icons(thing: ItemIcon, side: &StockView) -> Markup {
     let groups = [("is-there", side.in_stock), ("is-gone", side.sold), ("is-owed", side.oversold)];
     let all: u32 = groups.iter().map(|(_, count)| count).sum();
     if all > THINGS_MAX {
@@ -246,13 +251,13 @@ fn draw_stock_icons(thing: Thing, side: &StockView) -> Markup {
 }
 
 /// Returns an item's path, with the origin at its bottom centre.
-pub(crate) const fn item_icon_path(thing: Thing) -> &'static str {
+pub(crate) const fn item_icon_path(thing: ItemIcon) -> &'static str {
     match thing {
-        Thing::Lamp => "M-7.5-40H7.5L14-20H-14ZM-1.1-20H1.1V-4.5H-1.1ZM-8.5-4.5H8.5V-1H-8.5Z",
-        Thing::Parcel => "M-14-26H-2V-1H-14ZM2-26H14V-1H2ZM-2-26H2V-1H-2Z",
-        Thing::Seat => "M-12-38H-7V-18H10V-13H-12ZM-11-13H-8V-1H-11ZM6-13H9V-1H6Z",
-        Thing::Heart => "M0-2L-12-15A7.5 7.5 0 0 1 0-24A7.5 7.5 0 0 1 12-15Z",
-        Thing::Letter => "M-15-24L0-12L15-24V-2H-15ZM-12-26H12L0-16Z",
+        ItemIcon::Lamp => "M-7.5-40H7.5L14-20H-14ZM-1.1-20H1.1V-4.5H-1.1ZM-8.5-4.5H8.5V-1H-8.5Z",
+        ItemIcon::Parcel => "M-14-26H-2V-1H-14ZM2-26H14V-1H2ZM-2-26H2V-1H-2Z",
+        ItemIcon::Seat => "M-12-38H-7V-18H10V-13H-12ZM-11-13H-8V-1H-11ZM6-13H9V-1H6Z",
+        ItemIcon::Heart => "M0-2L-12-15A7.5 7.5 0 0 1 0-24A7.5 7.5 0 0 1 12-15Z",
+        ItemIcon::Letter => "M-15-24L0-12L15-24V-2H-15ZM-12-26H12L0-16Z",
     }
 }
 
@@ -265,7 +270,7 @@ const ROWS_PER_COLUMN_MAX: usize = 3;
 fn render_ledger(words: &Ledger, ledger: &LedgerView, people: &People, end: Time) -> Markup {
     html! {
         div.ledger {
-            @for (title, rows) in [(&words.told, &ledger.reported_to_clients), (&words.recorded, &ledger.recorded_by_servers)] {
+            @for (title, rows) in [(&words.confirmed_heading, &ledger.reported_to_clients), (&words.recorded_heading, &ledger.recorded_by_servers)] {
                 div {
                     b { (render_caption(title)) }
                     (render_ledger_rows(rows, people, end))
@@ -279,12 +284,12 @@ fn render_ledger(words: &Ledger, ledger: &LedgerView, people: &People, end: Time
 /// Returns the sum of the successful amounts, or their number if the ledger is `counted`.
 pub(super) fn amounts_total(words: &Ledger, rows: &[LedgerRow]) -> i64 {
     let done = || rows.iter().filter(|row| row.verdict == Verdict::Ok).count();
-    if words.counted { i64::try_from(done()).unwrap_or(i64::MAX) } else { LedgerRow::sum_successful(rows) }
+    if words.compares_counts { i64::try_from(done()).unwrap_or(i64::MAX) } else { LedgerRow::sum_successful(rows) }
 }
 
 fn render_ledger_rows(rows: &[LedgerRow], people: &People, end: Time) -> Markup {
     // With several people, a row shows the name. With one, it shows the time.
-    let whose = |row: &LedgerRow| people.name_of(row.client).filter(|_| people.named.len() > 1);
+    let whose = |row: &LedgerRow| people.name_of(row.client).filter(|_| people.names.len() > 1);
     let shown = if rows.len() > ROWS_PER_COLUMN_MAX { ROWS_PER_COLUMN_MAX - 1 } else { rows.len() };
     let (earlier, rows) = rows.split_at(rows.len() - shown);
     html! {
@@ -315,25 +320,28 @@ fn business_impact_text(stake: &Stake, now: &BusinessImpact, names: &[String]) -
     let mut said: Vec<String> = Vec::new();
     for (words, one) in stake.tallies.iter().zip(&now.outcome_counts) {
         let (yes, no) = (one.succeeded, one.refused_or_failed + one.timed_out);
-        said.push(format!("{}: {yes}. {}: {no}.", words.accepted, unsuccessful_label(words, *one)));
+        said.push(format!("{}: {yes}. {}: {no}.", words.accepted_label, unsuccessful_label(words, *one)));
     }
-    if let Some(words) = &stake.shelf {
+    if let Some(words) = &stake.inventory {
         for side in &now.stock_per_partition {
             let (who, verb) = shelf_subject_and_verb(words, side, now.stock_per_partition.len(), names);
             let who = who + verb;
             let owed =
                 if side.oversold > 0 { format!(", and {} that never existed", side.oversold) } else { String::new() };
             let there = format_signed(side.net_stock());
-            said.push(format!("{who} {there} {}, {} sold{owed}.", words.things, side.sold).trim_start().to_owned());
+            said.push(
+                format!("{who} {there} {}, {} sold{owed}.", words.items_label, side.sold).trim_start().to_owned(),
+            );
         }
         said.extend(
             unnoticed_oversold_count(now).map(|excess| format!("{} sold in all, {excess} too many.", now.items_sold)),
         );
     }
     if let Some(words) = &stake.ledger {
-        for (title, rows) in
-            [(&words.told, &now.ledger.reported_to_clients), (&words.recorded, &now.ledger.recorded_by_servers)]
-        {
+        for (title, rows) in [
+            (&words.confirmed_heading, &now.ledger.reported_to_clients),
+            (&words.recorded_heading, &now.ledger.recorded_by_servers),
+        ] {
             let again = if rows.iter().any(|row| row.is_duplicate) { ", one amount twice" } else { "" };
             said.push(format!("{title}: {}{again}.", format_signed(amounts_total(words, rows))));
         }
@@ -356,7 +364,8 @@ mod tests {
     fn a_shelf_is_seen_by_its_side_in_the_lessons_words() {
         let ids = |ids: &[u8]| ids.iter().copied().map(ProcessId).collect::<Vec<_>>();
         let sides = vec![("The west".to_owned(), ids(&[0, 1])), ("The east".to_owned(), ids(&[2]))];
-        let words = Shelf { key: "stock".into(), thing: Thing::Lamp, things: "lamps in stock".into(), sides };
+        let words =
+            Inventory { key: "stock".into(), icon: ItemIcon::Lamp, items_label: "lamps in stock".into(), sides };
         let names = ["A", "B", "C"].map(str::to_owned);
         let seen = |members: &[u8], sides| {
             let (who, verb) = shelf_subject_and_verb(
@@ -392,10 +401,14 @@ mod tests {
 
     #[test]
     fn what_is_at_stake_is_told_in_words() {
-        let shelf =
-            Shelf { key: "stock".into(), thing: Thing::Lamp, things: "lamps in stock".into(), sides: Vec::new() };
-        let tally = Tally { of: None, accepted: "*S* accepted".into(), refused: "Turned away".into() };
-        let stake = Stake { tallies: vec![tally], shelf: Some(shelf), ..Stake::default() };
+        let shelf = Inventory {
+            key: "stock".into(),
+            icon: ItemIcon::Lamp,
+            items_label: "lamps in stock".into(),
+            sides: Vec::new(),
+        };
+        let tally = Tally { op_kind: None, accepted_label: "*S* accepted".into(), refused_label: "Turned away".into() };
+        let stake = Stake { tallies: vec![tally], inventory: Some(shelf), ..Stake::default() };
         let now = BusinessImpact {
             outcome_counts: vec![OutcomeCounts { succeeded: 4, refused_or_failed: 1, timed_out: 1 }],
             stock_per_partition: vec![StockView { partition_servers: Vec::new(), in_stock: 0, sold: 2, oversold: 2 }],

@@ -3,7 +3,7 @@
 use maud::{Markup, html};
 use model::view::{EventKind, EventView};
 use reactive_graph::prelude::*;
-use sim::By;
+use sim::Initiator;
 
 use crate::lab::attempt::PASSED_NOTICE;
 use crate::lab::drive::REPLAYED_NOTICE;
@@ -65,7 +65,8 @@ pub(crate) fn render_status_line(state: &LabState) -> Markup {
         .filter(|_| reached.is_none());
     let waits = outcome.is_none()
         && !state.playing.get()
-        && state.with_script(|script| script.iter().any(|act| act.by == By::Reader && act.at == snapshot.view.at));
+        && state
+            .with_script(|script| script.iter().any(|act| act.by == Initiator::Reader && act.at == snapshot.view.at));
     let say = |text: &str| words::render_narration(state, text, &names);
     let last = snapshot.recent_events.last();
     html! {

@@ -4,7 +4,7 @@ use maud::{Markup, PreEscaped, Render, html};
 use model::View;
 use model::view::{MessageShape, NodeView, Role, Status, StreamView};
 use model::words::{epoch_ring_label, join_with_and};
-use sim::{By, ProcessId};
+use sim::{Initiator, ProcessId};
 
 use crate::dom::number::whole_ms;
 use crate::lab::state::LabState;
@@ -119,7 +119,7 @@ pub(crate) fn describe_view(view: &View) -> Vec<String> {
     );
     let mut said = vec![there.trim_end().to_owned()];
     for c in &view.cuts {
-        let by = if c.author == By::Reader { "you cut" } else { "the lesson cut" };
+        let by = if c.author == Initiator::Reader { "you cut" } else { "the lesson cut" };
         let sides: Vec<String> = c.sides.iter().map(|s| member_names(&names, s)).collect();
         said.push(format!(
             "At {} ms {by} {}. {} in one direction each are still severed.",

@@ -1,6 +1,6 @@
 //! Phrases that describe single operations, for use in explanations.
 
-use crate::history::op::{Answer, Call, Datum, Op, SearchItem, Value};
+use crate::history::op::{Call, Datum, Op, Response, SearchItem, Value};
 use crate::history::record::History;
 
 pub(crate) struct Describer<'h> {
@@ -36,7 +36,7 @@ impl<'h> Describer<'h> {
     pub(crate) fn key_suffix(&self, op: u32) -> String {
         match self.history.key(self.op(op).key) {
             Datum::Nil => String::new(),
-            _ if self.history.keys() == 1 => String::new(),
+            _ if self.history.key_count() == 1 => String::new(),
             Datum::Text(key) if is_bare_word(key) => format!(" on key {key}"),
             key => format!(" on key {}", abbreviate(key)),
         }
@@ -50,13 +50,13 @@ impl<'h> Describer<'h> {
     fn verb_phrase(&self, op: u32) -> String {
         let key = self.key_suffix(op);
         let op = self.op(op);
-        match (op.call, op.answer()) {
-            (Call::Read, Some(Answer::Found(Value::NIL))) => format!("read nothing{key}"),
-            (Call::Read, Some(Answer::Found(value))) => format!("read {}{key}", self.value(value)),
+        match (op.call, op.response()) {
+            (Call::Read, Some(Response::Found(Value::NIL))) => format!("read nothing{key}"),
+            (Call::Read, Some(Response::Found(value))) => format!("read {}{key}", self.value(value)),
             (Call::Read, _) => format!("read{key}"),
             (Call::Write(Value::NIL), _) => format!("deleted the value{key}"),
             (Call::Write(value), _) => format!("wrote {}{key}", self.value(value)),
-            (Call::Cas { from, to }, Some(Answer::Swapped(false))) => {
+            (Call::Cas { from, to }, Some(Response::Swapped(false))) => {
                 format!("did not find {}{key} and so did not set {}", self.value(from), self.value(to))
             }
             (Call::Cas { from, to }, _) => format!("set {} to {}{key}", self.value(from), self.value(to)),
@@ -64,8 +64,10 @@ impl<'h> Describer<'h> {
             (Call::Acquire, _) => format!("acquired the lock{key}"),
             (Call::Release, _) => format!("released the lock{key}"),
             (Call::Enqueue(value), _) => format!("put {} into the queue{key}", self.value(value)),
-            (Call::Dequeue, Some(Answer::Found(Value::NIL))) => format!("found the queue empty{key}"),
-            (Call::Dequeue, Some(Answer::Found(value))) => format!("took {} out of the queue{key}", self.value(value)),
+            (Call::Dequeue, Some(Response::Found(Value::NIL))) => format!("found the queue empty{key}"),
+            (Call::Dequeue, Some(Response::Found(value))) => {
+                format!("took {} out of the queue{key}", self.value(value))
+            }
             (Call::Dequeue, _) => format!("took something out of the queue{key}"),
         }
     }

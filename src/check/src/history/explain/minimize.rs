@@ -18,7 +18,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use crate::history::initial::KeyContext;
 use crate::history::linear::{self, Limits, Outcome};
 use crate::history::model::{ModelKind, Store, as_text};
-use crate::history::op::{Answer, Call, Datum, SearchItem, Value};
+use crate::history::op::{Call, Datum, Response, SearchItem, Value};
 
 /// Shrinks `items`, which must not be linearizable. Each phase makes at most `check_budget` checks, so the result may
 /// not be minimal if that runs out.
@@ -185,7 +185,7 @@ impl Minimizer<'_> {
                 starts.into_iter().all(|value| fails_after(synthetic_write(value)))
             }
             StartState::After(item) => match (item.call, item.response) {
-                (Call::Read, Some(Answer::Found(value))) | (Call::Write(value) | Call::Cas { to: value, .. }, _) => {
+                (Call::Read, Some(Response::Found(value))) | (Call::Write(value) | Call::Cas { to: value, .. }, _) => {
                     fails_after(synthetic_write(value))
                 }
                 (Call::Acquire, _) => fails_after(item),
@@ -246,11 +246,11 @@ impl Minimizer<'_> {
     }
 
     fn store_groups(&self, items: &[SearchItem]) -> Vec<Vec<u32>> {
-        let has_cas_mismatch = items.iter().any(|item| item.response == Some(Answer::Swapped(false)));
+        let has_cas_mismatch = items.iter().any(|item| item.response == Some(Response::Swapped(false)));
         let has_appends = items.iter().any(SearchItem::is_append);
         let required_value = |item: &SearchItem| match (item.call, item.response) {
-            (Call::Read, Some(Answer::Found(value))) => Some(value),
-            (Call::Cas { from, .. }, response) if response != Some(Answer::Swapped(false)) => Some(from),
+            (Call::Read, Some(Response::Found(value))) => Some(value),
+            (Call::Cas { from, .. }, response) if response != Some(Response::Swapped(false)) => Some(from),
             _ => None,
         };
         let observed: BTreeSet<Value> = items.iter().filter_map(required_value).collect();
@@ -283,7 +283,7 @@ fn synthetic_write(value: Value) -> SearchItem {
         op_index: SearchItem::SYNTHETIC,
         process: u32::MAX,
         call: Call::Write(value),
-        response: Some(Answer::Done),
+        response: Some(Response::Done),
         invoked: 0,
         deadline: 1,
     }
@@ -292,8 +292,8 @@ fn synthetic_write(value: Value) -> SearchItem {
 /// Whether the operation determines the entire state that follows it.
 fn reveals_state(item: &SearchItem) -> bool {
     match (item.call, item.response) {
-        (Call::Dequeue, Some(Answer::Found(value))) => value == Value::NIL,
-        (Call::Enqueue(_) | Call::Append(_), _) | (_, None | Some(Answer::Swapped(false))) => false,
+        (Call::Dequeue, Some(Response::Found(value))) => value == Value::NIL,
+        (Call::Enqueue(_) | Call::Append(_), _) | (_, None | Some(Response::Swapped(false))) => false,
         _ => true,
     }
 }
@@ -332,8 +332,8 @@ fn queue_groups(items: &[SearchItem]) -> Vec<Vec<u32>> {
     let mut empty_dequeues = Vec::new();
     for item in items {
         match (item.call, item.response) {
-            (_, Some(Answer::Found(Value::NIL))) => empty_dequeues.push(vec![item.op_index]),
-            (Call::Enqueue(value), _) | (_, Some(Answer::Found(value))) => {
+            (_, Some(Response::Found(Value::NIL))) => empty_dequeues.push(vec![item.op_index]),
+            (Call::Enqueue(value), _) | (_, Some(Response::Found(value))) => {
                 groups.entry(value).or_default().push(item.op_index);
             }
             _ => {}
@@ -347,7 +347,7 @@ fn queue_groups(items: &[SearchItem]) -> Vec<Vec<u32>> {
 fn contradicting_pair(values: &[Datum], items: &[SearchItem]) -> Option<Vec<SearchItem>> {
     let failing = failing_item(items)?;
     let text = |value: Value| as_text(&values[value.0 as usize]);
-    let full_text = text(failing.observed_value().filter(|_| failing.response != Some(Answer::Swapped(false)))?)?;
+    let full_text = text(failing.observed_value().filter(|_| failing.response != Some(Response::Swapped(false)))?)?;
     let overwrites =
         items.iter().filter(|item| item.may_mutate() && !item.is_append() && item.op_index != failing.op_index);
     let last_overwrite = overwrites.map(|item| item.deadline).max();
@@ -357,7 +357,7 @@ fn contradicting_pair(values: &[Datum], items: &[SearchItem]) -> Option<Vec<Sear
         (Call::Append(part), Some(_)) => {
             item.deadline < failing.invoked && text(part).is_some_and(|part| !full_text.contains(&*part))
         }
-        (Call::Read, Some(Answer::Found(earlier))) => text(earlier).is_some_and(|earlier| {
+        (Call::Read, Some(Response::Found(earlier))) => text(earlier).is_some_and(|earlier| {
             let is_concurrent = item.deadline > failing.invoked;
             !(full_text.starts_with(&*earlier) || is_concurrent && earlier.starts_with(&*full_text))
         }),

@@ -44,8 +44,8 @@ pub(crate) fn linearizability_witness(
     );
     Witness {
         key,
-        core: counterexample.items.iter().map(|item| item.op_index).collect(),
-        last: minimize::failing_item(&counterexample.items).map(|item| item.op_index),
+        counterexample: counterexample.items.iter().map(|item| item.op_index).collect(),
+        failing_op: minimize::failing_item(&counterexample.items).map(|item| item.op_index),
         longest_prefix,
         stuck,
         sentence,
@@ -62,7 +62,7 @@ pub(crate) fn weak_witness(history: &History, level: Level, violation: &Violatio
     ops.dedup();
     let key = violation.read.map(|read| history.ops()[read as usize].key);
     let sentence = sentence::explain_weak_violation(&Describer::new(history, &[]), level, violation);
-    Witness { key, core: ops, last: None, longest_prefix: Vec::new(), stuck: None, sentence }
+    Witness { key, counterexample: ops, failing_op: None, longest_prefix: Vec::new(), stuck: None, sentence }
 }
 
 /// The evidence that a history violates a consistency model. Operations are indices into the history.
@@ -71,9 +71,9 @@ pub struct Witness {
     /// The affected key, if the violation involves only one.
     pub key: Option<Key>,
     /// A small set of operations that can't be ordered. Empty if the violation takes the entire history to show.
-    pub core: Vec<u32>,
+    pub counterexample: Vec<u32>,
     /// The operation in the counterexample whose response causes the violation. Only set for linearizability.
-    pub last: Option<u32>,
+    pub failing_op: Option<u32>,
     /// The longest partial linearization that the search found. Empty for the weaker levels.
     pub longest_prefix: Vec<u32>,
     /// The operation that could not be linearized after that prefix.
@@ -85,8 +85,8 @@ pub struct Witness {
 impl Witness {
     /// Returns the positions of the counterexample's first and last event.
     pub fn window(&self, history: &History) -> Option<(u32, u32)> {
-        let ops = || self.core.iter().map(|&op| &history.ops()[op as usize]);
-        let ended = |op: &Op| op.ended.map_or(op.invoked.place, |ended| ended.place);
-        Some((ops().map(|op| op.invoked.place).min()?, ops().map(ended).max()?))
+        let ops = || self.counterexample.iter().map(|&op| &history.ops()[op as usize]);
+        let ended = |op: &Op| op.ended.map_or(op.invoked.position, |ended| ended.position);
+        Some((ops().map(|op| op.invoked.position).min()?, ops().map(ended).max()?))
     }
 }

@@ -4,7 +4,7 @@ use super::describe::Describer;
 use super::minimize::failing_item;
 use crate::history::level::Level;
 use crate::history::model::as_text;
-use crate::history::op::{Answer, Call, End, SearchItem, Value};
+use crate::history::op::{Call, Completion, Response, SearchItem, Value};
 use crate::history::weak::{Violation, ViolationKind};
 
 /// Explains the describer's counterexample, which is a subset of `key_items`. If it `starts_midway`, the key may
@@ -18,15 +18,15 @@ pub(crate) fn explain_counterexample(
         return "No order of all operations explains the results.".to_owned();
     };
     let sentence = match (failing.call, failing.response) {
-        (Call::Read, Some(Answer::Found(value))) => {
+        (Call::Read, Some(Response::Found(value))) => {
             explain_observation(describer, key_items, failing, value, starts_midway)
         }
-        (Call::Cas { from, .. }, Some(Answer::Swapped(true))) => {
+        (Call::Cas { from, .. }, Some(Response::Swapped(true))) => {
             explain_observation(describer, key_items, failing, from, starts_midway)
         }
         (Call::Acquire, _) => explain_acquire(describer, failing),
         (Call::Release, _) => explain_release(describer, failing),
-        (Call::Dequeue, Some(Answer::Found(value))) => explain_dequeue(describer, key_items, failing, value),
+        (Call::Dequeue, Some(Response::Found(value))) => explain_dequeue(describer, key_items, failing, value),
         _ => None,
     };
     sentence.unwrap_or_else(|| explain_generically(describer, failing))
@@ -162,7 +162,7 @@ fn explain_rival_cas(describer: &Describer<'_>, failing: &SearchItem) -> Option<
     let rival = describer.counterexample.iter().find(|item| {
         item.op_index != failing.op_index
             && matches!(item.call, Call::Cas { from, .. } if from == expected)
-            && item.response == Some(Answer::Swapped(true))
+            && item.response == Some(Response::Swapped(true))
     })?;
     Some(format!(
         "{} although {} had been set to something else: {} as well.",
@@ -179,8 +179,9 @@ fn describe_failed_writer(
     writes_value: &dyn Fn(Call) -> bool,
 ) -> Option<String> {
     let key = describer.op(failing.op_index).key;
-    let before = describer.history.ops().iter().zip(0..).take_while(|(op, _)| op.invoked.place < failing.deadline);
-    let mut failed = before.filter(|(op, _)| op.end == End::Failed && op.key == key && writes_value(op.call));
+    let before = describer.history.ops().iter().zip(0..).take_while(|(op, _)| op.invoked.position < failing.deadline);
+    let mut failed =
+        before.filter(|(op, _)| op.completion == Completion::Failed && op.key == key && writes_value(op.call));
     failed.next().map(|(_, op)| describer.noun_phrase(op))
 }
 
@@ -200,7 +201,7 @@ fn explain_missing_text(
                 if full_text.is_empty() { String::new() } else { format!(", which lacks {},", describer.value(part)) };
             Some(format!("{clause}{lacks} after {} had returned.", describer.noun_phrase(other.op_index)))
         }
-        (Call::Read, Some(Answer::Found(earlier)))
+        (Call::Read, Some(Response::Found(earlier)))
             if key_items.iter().any(SearchItem::is_append) && !full_text.starts_with(&*text(earlier)?) =>
         {
             let conjunction = if other.deadline < failing.invoked { "after" } else { "while" };
@@ -251,7 +252,8 @@ fn explain_dequeue(
         ));
     }
     let enqueue_count = counterexample.iter().filter(|item| item.call == Call::Enqueue(value)).count();
-    let dequeues_value = |item: &SearchItem| item.call == Call::Dequeue && item.response == Some(Answer::Found(value));
+    let dequeues_value =
+        |item: &SearchItem| item.call == Call::Dequeue && item.response == Some(Response::Found(value));
     if enqueue_count == 0 {
         if let Some(failed) = describe_failed_writer(describer, failing, &|call| call == Call::Enqueue(value)) {
             return Some(format!("{clause} although {failed} was reported as failed."));
@@ -336,5 +338,5 @@ fn had_read(describer: &Describer<'_>, read: u32, write: u32) -> bool {
     let earlier = &describer.history.ops()[..read as usize];
     earlier
         .iter()
-        .any(|op| op.process == reader.process && op.key == writer.key && op.answer() == Some(Answer::Found(value)))
+        .any(|op| op.process == reader.process && op.key == writer.key && op.response() == Some(Response::Found(value)))
 }

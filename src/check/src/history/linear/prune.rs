@@ -13,13 +13,13 @@
 //!   pending dequeue that took the value leaves the linearization with it.
 
 use crate::history::model::Store;
-use crate::history::op::{Answer, Call, SearchItem, Value};
+use crate::history::op::{Call, Response, SearchItem, Value};
 
 pub(crate) fn prune(items: &[SearchItem], store: &Store<'_>) -> Vec<SearchItem> {
     if items.iter().all(SearchItem::has_response) {
         return items.to_vec();
     }
-    let has_cas_mismatch = items.iter().any(|item| item.response == Some(Answer::Swapped(false)));
+    let has_cas_mismatch = items.iter().any(|item| item.response == Some(Response::Swapped(false)));
     let has_appends = items.iter().any(SearchItem::is_append);
     let mut observed: Vec<Value> = items.iter().filter_map(confirmed_value).collect();
     observed.sort_unstable();
@@ -57,8 +57,8 @@ pub(crate) fn prune(items: &[SearchItem], store: &Store<'_>) -> Vec<SearchItem> 
 /// The value that the item's response proves to have been stored.
 fn confirmed_value(item: &SearchItem) -> Option<Value> {
     match (item.call, item.response) {
-        (Call::Read | Call::Dequeue, Some(Answer::Found(value))) => Some(value),
-        (Call::Cas { from, .. }, Some(Answer::Swapped(true))) => Some(from),
+        (Call::Read | Call::Dequeue, Some(Response::Found(value))) => Some(value),
+        (Call::Cas { from, .. }, Some(Response::Swapped(true))) => Some(from),
         _ => None,
     }
 }

@@ -9,7 +9,7 @@
 //! - VWit: a dequeue finds the queue empty, although it must have held some value throughout.
 
 use crate::history::hash::FastMap;
-use crate::history::op::{Answer, Call, SearchItem, Value};
+use crate::history::op::{Call, Response, SearchItem, Value};
 
 /// Returns whether the items are linearizable, or `None` if a value repeats or a dequeue is pending.
 ///
@@ -32,8 +32,8 @@ pub(crate) fn check(items: &[SearchItem]) -> Option<bool> {
     let mut empty_dequeues = Vec::new();
     for item in items {
         match item.response {
-            Some(Answer::Found(Value::NIL)) => empty_dequeues.push(Interval::from(item)),
-            Some(Answer::Found(value)) => {
+            Some(Response::Found(Value::NIL)) => empty_dequeues.push(Interval::from(item)),
+            Some(Response::Found(value)) => {
                 let Some(&index) = index_by_value.get(&value.0) else { return Some(false) };
                 let element = &mut elements[index];
                 if element.dequeue.is_some() || item.deadline < element.enqueue.invoked {

@@ -9,7 +9,7 @@
 //! overlap, and no forward zone contains a backward zone.
 
 use crate::history::hash::FastMap;
-use crate::history::op::{Answer, Call, SearchItem, Value};
+use crate::history::op::{Call, Response, SearchItem, Value};
 
 /// Returns whether the items are linearizable, or `None` unless they are plain reads and writes of unique values.
 ///
@@ -20,7 +20,7 @@ pub(crate) fn check(items: &[SearchItem]) -> Option<bool> {
     }
     let mut clusters = Clusters::from_writes(items)?;
     for item in items {
-        let Some(Answer::Found(value)) = item.response else { continue };
+        let Some(Response::Found(value)) = item.response else { continue };
         let Some(cluster) = clusters.get(value) else { return Some(false) };
         if item.deadline + 1 < cluster.write_invoked {
             return Some(false);

@@ -121,7 +121,7 @@ impl ModelKind {
     pub const ALL: [Self; 4] = [Self::Register, Self::Kv, Self::Mutex, Self::Queue];
 
     /// The name on the command line and in JSON.
-    pub const fn word(self) -> &'static str {
+    pub const fn name(self) -> &'static str {
         match self {
             Self::Register => "register",
             Self::Kv => "kv",
@@ -161,7 +161,7 @@ impl ModelKind {
 
 impl fmt::Display for ModelKind {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str(self.word())
+        f.write_str(self.name())
     }
 }
 
@@ -169,8 +169,8 @@ impl FromStr for ModelKind {
     type Err = String;
 
     fn from_str(text: &str) -> Result<Self, String> {
-        Self::ALL.into_iter().find(|kind| kind.word() == text).ok_or_else(|| {
-            let names: Vec<_> = Self::ALL.map(Self::word).into();
+        Self::ALL.into_iter().find(|kind| kind.name() == text).ok_or_else(|| {
+            let names: Vec<_> = Self::ALL.map(Self::name).into();
             format!("`{text}` is not a model; expected one of {}", names.join(", "))
         })
     }

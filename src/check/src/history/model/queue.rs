@@ -2,7 +2,7 @@
 
 use super::{Model, State};
 use crate::history::hash::FastMap;
-use crate::history::op::{Answer, Call, SearchItem, Value};
+use crate::history::op::{Call, Response, SearchItem, Value};
 
 #[derive(Clone, Debug)]
 pub struct Queue {
@@ -31,7 +31,7 @@ impl Queue {
             }
         }
         for item in items {
-            if let (Call::Dequeue, Some(Answer::Found(value))) = (item.call, item.response)
+            if let (Call::Dequeue, Some(Response::Found(value))) = (item.call, item.response)
                 && enqueue_counts.get(&value.0) == Some(&1)
             {
                 queue.dequeue_intervals.insert(value.0, (item.invoked, item.deadline));
@@ -74,12 +74,12 @@ impl Model for Queue {
                 let longer = elements.iter().copied().chain([value.0]).collect();
                 Some(self.intern(longer))
             }
-            (Call::Dequeue, Some(Answer::Found(Value::NIL))) => elements.is_empty().then_some(state),
+            (Call::Dequeue, Some(Response::Found(Value::NIL))) => elements.is_empty().then_some(state),
             (Call::Dequeue, response) => {
                 let Some((&first, rest)) = elements.split_first() else {
                     return response.is_none().then_some(state);
                 };
-                if response.is_some_and(|response| response != Answer::Found(Value(first))) {
+                if response.is_some_and(|response| response != Response::Found(Value(first))) {
                     return None;
                 }
                 let rest = rest.into();

@@ -6,7 +6,7 @@ use std::borrow::Cow;
 
 use super::{Model, State, as_text};
 use crate::history::hash::FastMap;
-use crate::history::op::{Answer, Call, Datum, SearchItem, Value};
+use crate::history::op::{Call, Datum, Response, SearchItem, Value};
 
 #[derive(Clone, Debug)]
 pub struct Store<'h> {
@@ -37,7 +37,7 @@ impl<'h> Store<'h> {
             let mut register = |value: Value| texts.register(value, &values[value.0 as usize]);
             register(Value::NIL);
             for item in items {
-                if let Some(Answer::Found(value)) = item.response {
+                if let Some(Response::Found(value)) = item.response {
                     register(value);
                 }
                 match item.call {
@@ -110,10 +110,10 @@ impl Model for Store<'_> {
 
     fn apply(&mut self, state: State, item: &SearchItem) -> Option<State> {
         match (item.call, item.response) {
-            (Call::Read, Some(Answer::Found(value))) => (value.0 == state.0).then_some(state),
+            (Call::Read, Some(Response::Found(value))) => (value.0 == state.0).then_some(state),
             (Call::Write(value), _) => Some(State(value.0)),
-            (Call::Cas { from, to }, Some(Answer::Swapped(true))) => (from.0 == state.0).then_some(State(to.0)),
-            (Call::Cas { from, .. }, Some(Answer::Swapped(false))) => (from.0 != state.0).then_some(state),
+            (Call::Cas { from, to }, Some(Response::Swapped(true))) => (from.0 == state.0).then_some(State(to.0)),
+            (Call::Cas { from, .. }, Some(Response::Swapped(false))) => (from.0 != state.0).then_some(state),
             (Call::Cas { from, to }, None) => Some(if from.0 == state.0 { State(to.0) } else { state }),
             (Call::Append(value), _) => self.texts.as_mut()?.append(state, value),
             (Call::Read, None) => Some(state),
@@ -131,8 +131,8 @@ impl Model for Store<'_> {
 
     fn required_value(&self, item: &SearchItem) -> Option<Value> {
         match (item.call, item.response) {
-            (Call::Read, Some(Answer::Found(value))) => Some(value),
-            (Call::Cas { from, .. }, Some(Answer::Swapped(true)) | None) => Some(from),
+            (Call::Read, Some(Response::Found(value))) => Some(value),
+            (Call::Cas { from, .. }, Some(Response::Swapped(true)) | None) => Some(from),
             _ => None,
         }
     }

@@ -7,7 +7,7 @@ use std::collections::BTreeMap;
 
 use super::error::{EVENTS_MAX, RecordError, RecordErrorKind};
 use super::initial::{InitialOp, KeyContext};
-use super::op::{Answer, Call, Datum, End, Key, Moment, Op, Value};
+use super::op::{Call, Completion, Datum, Key, Moment, Op, Response, Value};
 
 pub use initial_values::InitialValueError;
 
@@ -33,7 +33,7 @@ impl History {
         &self.processes
     }
 
-    pub fn keys(&self) -> u32 {
+    pub fn key_count(&self) -> u32 {
         u32::try_from(self.keys.len()).unwrap_or(u32::MAX)
     }
 
@@ -67,7 +67,7 @@ impl History {
 
     /// Changes the names that explanations use for the processes. Two processes may share a name.
     #[must_use]
-    pub fn renamed(mut self, rename: &dyn Fn(&str) -> String) -> Self {
+    pub fn with_process_names(mut self, rename: &dyn Fn(&str) -> String) -> Self {
         for process in &mut self.processes {
             *process = rename(process);
         }
@@ -86,7 +86,7 @@ impl History {
 
 /// Jepsen's `:type`: an invocation, or one of three completions.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Kind {
+pub enum EventType {
     Invoke,
     /// The operation took effect.
     Ok,
@@ -113,7 +113,7 @@ pub enum Function {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Event {
     pub process: String,
-    pub kind: Kind,
+    pub kind: EventType,
     pub function: Function,
     /// [`Datum::Nil`] if the history has a single key. A completion may omit it.
     pub key: Datum,
@@ -160,7 +160,7 @@ impl Recorder {
     ///
     /// # Errors
     /// Rejects an event that is malformed or can't follow the earlier ones.
-    pub fn take(&mut self, line: u32, event: Event) -> Result<(), RecordError> {
+    pub fn record(&mut self, line: u32, event: Event) -> Result<(), RecordError> {
         self.record_event(line, event).map_err(|kind| RecordError { line, kind })
     }
 
@@ -180,11 +180,11 @@ impl Recorder {
             return Err(RecordErrorKind::TooManyEvents);
         }
         let time = event.time.unwrap_or(self.latest_time);
-        let moment = Moment { place: self.event_count, time };
+        let moment = Moment { position: self.event_count, time };
         let process = self.intern_process(&event.process);
         match (event.kind, self.open_ops[process as usize]) {
-            (Kind::Invoke, None) => self.invoke(line, process, moment, event)?,
-            (Kind::Invoke, Some(open_op)) => {
+            (EventType::Invoke, None) => self.invoke(line, process, moment, event)?,
+            (EventType::Invoke, Some(open_op)) => {
                 let op = &self.history.ops[open_op as usize];
                 let process = event.process;
                 let invocation_line = op.line;
@@ -207,7 +207,7 @@ impl Recorder {
         let call = self.parse_call(&event)?;
         let key = Key(intern(&mut self.key_indices, &mut self.history.keys, event.key));
         let index = u32::try_from(self.history.ops.len()).map_err(|_| RecordErrorKind::TooManyEvents)?;
-        self.history.ops.push(Op { process, key, call, end: End::Unknown, invoked, ended: None, line });
+        self.history.ops.push(Op { process, key, call, completion: Completion::Unknown, invoked, ended: None, line });
         self.open_ops[process as usize] = Some(index);
         Ok(())
     }
@@ -222,14 +222,14 @@ impl Recorder {
             return Err(RecordErrorKind::MismatchedCompletion { process: event.process, invocation_line: op.line });
         }
         let completion = match event.kind {
-            Kind::Ok => End::Ok(self.parse_response(op.call, &event)?),
-            Kind::Fail => End::Failed,
-            Kind::Invoke | Kind::Info => End::Unknown,
+            EventType::Ok => Completion::Ok(self.parse_response(op.call, &event)?),
+            EventType::Fail => Completion::Failed,
+            EventType::Invoke | EventType::Info => Completion::Unknown,
         };
         let completed = &mut self.history.ops[open_op as usize];
-        completed.end = completion;
+        completed.completion = completion;
         completed.ended = Some(moment);
-        if completion != End::Unknown {
+        if completion != Completion::Unknown {
             self.open_ops[op.process as usize] = None;
         }
         Ok(())
@@ -280,15 +280,15 @@ impl Recorder {
         })
     }
 
-    fn parse_response(&mut self, call: Call, event: &Event) -> Result<Answer, RecordErrorKind> {
+    fn parse_response(&mut self, call: Call, event: &Event) -> Result<Response, RecordErrorKind> {
         Ok(match call {
-            Call::Read | Call::Dequeue => Answer::Found(self.intern_value(&event.value)),
+            Call::Read | Call::Dequeue => Response::Found(self.intern_value(&event.value)),
             Call::Cas { .. } => match &event.value {
-                Datum::Bool(swapped) => Answer::Swapped(*swapped),
-                Datum::Nil | Datum::List(_) => Answer::Swapped(true),
+                Datum::Bool(swapped) => Response::Swapped(*swapped),
+                Datum::Nil | Datum::List(_) => Response::Swapped(true),
                 Datum::Int(_) | Datum::Text(_) => return Err(RecordErrorKind::InvalidCasResult),
             },
-            Call::Write(_) | Call::Append(_) | Call::Acquire | Call::Release | Call::Enqueue(_) => Answer::Done,
+            Call::Write(_) | Call::Append(_) | Call::Acquire | Call::Release | Call::Enqueue(_) => Response::Done,
         })
     }
 

@@ -1,7 +1,7 @@
 //! Treats `12` and `"12"` as one value, because many stores return numbers as strings.
 
 use super::Recorder;
-use crate::history::op::{Answer, Call, Datum, End, Value};
+use crate::history::op::{Call, Completion, Datum, Response, Value};
 
 impl Recorder {
     /// Replaces each numeric string with its number if both occur in the history, and returns the first such number.
@@ -32,7 +32,7 @@ impl Recorder {
         };
         for op in &mut self.history.ops {
             replace_in_call(&mut op.call);
-            if let End::Ok(Answer::Found(value)) = &mut op.end {
+            if let Completion::Ok(Response::Found(value)) = &mut op.completion {
                 replace(value);
             }
         }

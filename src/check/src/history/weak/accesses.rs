@@ -1,7 +1,7 @@
 //! Reduces a history to the reads and writes of each process. The weaker models ignore real time.
 
 use crate::history::hash::FastMap;
-use crate::history::op::{Answer, Call, End, Key, Op, Value};
+use crate::history::op::{Call, Completion, Key, Op, Response, Value};
 use crate::history::record::History;
 
 /// A read, a write, or both at once in the case of a compare-and-set.
@@ -52,7 +52,7 @@ impl Accesses {
     pub(crate) fn from_history(history: &History) -> Result<Self, u32> {
         let mut all = Vec::with_capacity(history.ops().len());
         for (op, index) in history.ops().iter().zip(0..) {
-            if op.end == End::Failed {
+            if op.completion == Completion::Failed {
                 continue;
             }
             let Some((observed, written)) = classify(op) else { return Err(op.line) };
@@ -79,7 +79,7 @@ impl Accesses {
                 observed_values.contains_key(&(access.key.0, value.0))
                     || keys_with_cas_mismatch.contains_key(&access.key.0)
             };
-            history.ops()[access.op_index as usize].answer().is_some() || access.written.is_some_and(is_observable)
+            history.ops()[access.op_index as usize].response().is_some() || access.written.is_some_and(is_observable)
         });
         let mut writes_by_value: FastMap<_, Vec<u32>> = FastMap::default();
         let mut writes_by_key: FastMap<_, Vec<u32>> = FastMap::default();
@@ -90,7 +90,7 @@ impl Accesses {
             }
         }
         let process_count = u32::try_from(history.processes().len()).unwrap_or(u32::MAX);
-        let initial_values = (0..history.keys()).map(|key| history.initial_value(Key(key))).collect();
+        let initial_values = (0..history.key_count()).map(|key| history.initial_value(Key(key))).collect();
         Ok(Self { all, process_count, writes_by_value, writes_by_key, initial_values })
     }
 
@@ -138,12 +138,12 @@ impl Accesses {
 
 /// Returns an operation's observation and written value, or `None` if the weaker models don't support it.
 fn classify(op: &Op) -> Option<(Option<Observation>, Option<Value>)> {
-    Some(match (op.call, op.answer()) {
-        (Call::Read, Some(Answer::Found(value))) => (Some(Observation::Equals(value)), None),
+    Some(match (op.call, op.response()) {
+        (Call::Read, Some(Response::Found(value))) => (Some(Observation::Equals(value)), None),
         (Call::Read, _) => (None, None),
         (Call::Write(value), _) => (None, Some(value)),
-        (Call::Cas { from, to }, Some(Answer::Swapped(true))) => (Some(Observation::Equals(from)), Some(to)),
-        (Call::Cas { from, .. }, Some(Answer::Swapped(false))) => (Some(Observation::DiffersFrom(from)), None),
+        (Call::Cas { from, to }, Some(Response::Swapped(true))) => (Some(Observation::Equals(from)), Some(to)),
+        (Call::Cas { from, .. }, Some(Response::Swapped(false))) => (Some(Observation::DiffersFrom(from)), None),
         (Call::Cas { to, .. }, _) => (None, Some(to)),
         _ => return None,
     })

@@ -59,7 +59,7 @@ impl<'h> Search<'h> {
     fn new(history: &'h History, limits: Limits) -> Self {
         let mut items: Vec<SearchItem> =
             history.ops().iter().zip(0..).filter_map(|(op, index)| SearchItem::from_op(index, op)).collect();
-        let initial_values: Vec<Value> = (0..history.keys()).map(|key| history.initial_value(Key(key))).collect();
+        let initial_values: Vec<Value> = (0..history.key_count()).map(|key| history.initial_value(Key(key))).collect();
         items.extend(initial_values.iter().map(|&value| InitialOp { process: 0, call: Call::Write(value) }.to_item(0)));
         let store = Store::new(history.values(), &items);
         let mut programs = vec![Vec::new(); history.processes().len()];

@@ -5,23 +5,28 @@ use model::scenario::ValidationError;
 use registry::{Run, Scenario};
 use sim::{Span, Time};
 
-use super::{ANSWERS, Broken, Judge, NEVER_PANICS, Verdict, history_promise};
+use super::{BrokenPromise, EVERY_REQUEST_ANSWERED, NEVER_PANICS, RunChecker, RunVerdict, history_promise};
 use crate::facts::{Facts, QuotedEvents};
 use crate::history::Level;
 use crate::hunt::promise::{LabPromise, changes_setting, unhealed_faults};
 use crate::predicate::Predicate;
-use crate::stop::{Stop, event_count};
+use crate::stop::{EarlyStop, event_count};
 
 /// The time between two evaluations of a promise's predicate.
 const POLL_INTERVAL: Span = Span::from_secs(1);
 
 impl LabPromise {
     /// Checks a run against the promise, and against `consistency` if that is set.
-    pub(super) fn check(&self, scenario: &Scenario, consistency: Option<Level>) -> Result<Verdict, ValidationError> {
-        let mut verdict =
-            Verdict { broken: None, replay_scenario: None, stopped: None, simulated: Time::ZERO, events: 0 };
+    pub(super) fn check(&self, scenario: &Scenario, consistency: Option<Level>) -> Result<RunVerdict, ValidationError> {
+        let mut verdict = RunVerdict {
+            broken: None,
+            replay_scenario: None,
+            stopped: None,
+            simulated_until: Time::ZERO,
+            event_count: 0,
+        };
         if !self.is_fair(scenario) {
-            verdict.stopped = Some(Stop { at: Time::ZERO, why: "a fault is never healed".to_owned() });
+            verdict.stopped = Some(EarlyStop { at: Time::ZERO, reason: "a fault is never healed".to_owned() });
             return Ok(verdict);
         }
         let consistency = consistency.or(self.promise.consistency);
@@ -30,26 +35,29 @@ impl LabPromise {
         }
         if let Some(predicate) = self.promise.that.as_ref().filter(|_| verdict.broken.is_none()) {
             let polled = self.poll_predicate(scenario, predicate)?;
-            verdict = Verdict { stopped: polled.stopped.or(verdict.stopped), ..polled };
+            verdict = RunVerdict { stopped: polled.stopped.or(verdict.stopped), ..polled };
         }
         Ok(verdict)
     }
 
-    fn check_safety(&self, scenario: &Scenario, consistency: Option<Level>) -> Result<Verdict, ValidationError> {
-        let checker_for =
-            |name: Option<&str>| Judge { promise: name.map(str::to_owned), consistency, ..Judge::default() };
+    fn check_safety(&self, scenario: &Scenario, consistency: Option<Level>) -> Result<RunVerdict, ValidationError> {
+        let checker_for = |name: Option<&str>| RunChecker {
+            only_promise: name.map(str::to_owned),
+            consistency,
+            ..RunChecker::default()
+        };
         let history = consistency.map(history_promise);
         let promised_names = || self.invariants.iter().copied().chain(history.as_deref());
         let is_promised = |name: &str| {
             promised_names().any(|promised| promised == name)
                 || name == NEVER_PANICS
-                || (name == ANSWERS && !self.promise.has_checks())
+                || (name == EVERY_REQUEST_ANSWERED && !self.promise.has_checks())
         };
-        let mut verdict = checker_for(None).judge(scenario)?;
+        let mut verdict = checker_for(None).check(scenario)?;
         // A run ends at its first violation, so an invariant outside the promise can hide one inside it.
         if verdict.broken.as_ref().is_some_and(|broken| !is_promised(&broken.promise)) {
             for name in promised_names() {
-                verdict = checker_for(Some(name)).judge(scenario)?;
+                verdict = checker_for(Some(name)).check(scenario)?;
                 if verdict.broken.is_some() {
                     break;
                 }
@@ -65,32 +73,38 @@ impl LabPromise {
     }
 
     /// Evaluates the predicate whenever it is due. The run is undecided if the last result is unknown.
-    fn poll_predicate(&self, scenario: &Scenario, predicate: &Predicate) -> Result<Verdict, ValidationError> {
+    fn poll_predicate(&self, scenario: &Scenario, predicate: &Predicate) -> Result<RunVerdict, ValidationError> {
         let mut run = scenario.start()?;
         let mut quoted_events = QuotedEvents::default();
         let mut broken = None;
         let mut undecided_reason = Some("the run ends before the promise is due".to_owned());
         for at in self.due_times(scenario) {
             run.seek(at);
-            if let Some(stop) = Stop::of(&run).filter(|stop| stop.at <= at) {
-                undecided_reason = Some(stop.why);
+            if let Some(stop) = EarlyStop::find(&run).filter(|stop| stop.at <= at) {
+                undecided_reason = Some(stop.reason);
                 break;
             }
             let facts = Facts::gather(&run, [predicate], quoted_events);
             let finding = facts.evaluate(predicate);
-            undecided_reason = (!finding.known).then(|| finding.found.clone());
-            if finding.known && !finding.holds {
+            undecided_reason = (!finding.is_known).then(|| finding.description.clone());
+            if finding.is_known && !finding.holds {
                 let earlier = self.promise.within.is_none().then(|| first_failure_before(&mut run, predicate, at));
                 let (at, failure) = earlier.flatten().unwrap_or_else(|| (at, describe_failure(&facts, predicate)));
                 let description = format!("{failure} (at {})", format_span(Span(at.0)));
-                broken = Some(Broken { promise: self.promise.text.clone(), at, facts: description });
+                broken = Some(BrokenPromise { promise: self.promise.text.clone(), at, description });
                 break;
             }
             quoted_events = facts.quoted_events;
         }
         let simulated = run.cursor_time();
-        let stopped = undecided_reason.map(|reason| Stop { at: simulated, why: reason });
-        Ok(Verdict { broken, replay_scenario: None, stopped, simulated, events: event_count(&run) })
+        let stopped = undecided_reason.map(|reason| EarlyStop { at: simulated, reason });
+        Ok(RunVerdict {
+            broken,
+            replay_scenario: None,
+            stopped,
+            simulated_until: simulated,
+            event_count: event_count(&run),
+        })
     }
 
     /// Returns the times at which the predicate must hold. A fault that is never healed suspends the promise only for
@@ -121,7 +135,7 @@ fn first_failure_before(run: &mut Run, predicate: &Predicate, end: Time) -> Opti
         run.seek(at);
         let facts = Facts::gather(run, [predicate], QuotedEvents::default());
         let finding = facts.evaluate(predicate);
-        (finding.known && !finding.holds).then(|| (at, describe_failure(&facts, predicate)))
+        (finding.is_known && !finding.holds).then(|| (at, describe_failure(&facts, predicate)))
     })
 }
 
@@ -129,7 +143,7 @@ fn first_failure_before(run: &mut Run, predicate: &Predicate, end: Time) -> Opti
 fn describe_failure(facts: &Facts, predicate: &Predicate) -> String {
     let fails = |operand: &&Predicate| {
         let finding = facts.evaluate(operand);
-        finding.known && !finding.holds
+        finding.is_known && !finding.holds
     };
     let clause = match predicate {
         Predicate::All(operands) => operands.iter().find(fails).map(|operand| describe_failure(facts, operand)),
@@ -140,5 +154,5 @@ fn describe_failure(facts: &Facts, predicate: &Predicate) -> String {
         }),
         _ => None,
     };
-    clause.unwrap_or_else(|| facts.evaluate(predicate).found)
+    clause.unwrap_or_else(|| facts.evaluate(predicate).description)
 }

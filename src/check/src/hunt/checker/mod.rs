@@ -16,19 +16,19 @@ use sim::{Action, Span, Target, Time};
 use super::promise::LabPromise;
 use crate::ClientHistory;
 use crate::history::{self, Level, Limits};
-use crate::stop::Stop;
+use crate::stop::EarlyStop;
 #[cfg(not(split))]
-pub use recovery::promises;
+pub use recovery::promise_names;
 
 /// The promise that there is a leader halfway through the recovery time.
-pub const LEADS_AGAIN: &str = "A leader after the last fault";
+pub const LEADER_AFTER_FAULTS: &str = "A leader after the last fault";
 /// The promise that acknowledged writes can be read by the end of the recovery time.
-pub const READS_AGAIN: &str = "Reads after the last fault";
+pub const READS_AFTER_FAULTS: &str = "Reads after the last fault";
 /// The promise that every [`model::view::LivenessGoal`] is met by the end of the recovery time.
 pub const PROGRESS_AFTER_FAULTS: &str = "Progress after the last fault";
 
 /// The promise of every protocol that has a [`Workload`].
-pub const ANSWERS: &str = "Every request is answered";
+pub const EVERY_REQUEST_ANSWERED: &str = "Every request is answered";
 
 /// The promise that a run doesn't panic. It is checked even if [`RunChecker::only_promise`] names another.
 pub const NEVER_PANICS: &str = "Without a panic";
@@ -38,11 +38,11 @@ const HISTORY_LIMITS: Limits = Limits { steps: 500_000, bytes: 64 << 20 };
 
 /// Selects the promises to check. The default checks all of the protocol's invariants.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Judge {
+pub struct RunChecker {
     /// If set, only the promise with this name is checked.
-    pub promise: Option<String>,
+    pub only_promise: Option<String>,
     /// If set, the cluster must recover within this time after the last fault is healed.
-    pub live: Option<Span>,
+    pub recovery_time: Option<Span>,
     /// If set, the clients' history must satisfy this model. [`history_promise`] names that promise.
     pub consistency: Option<Level>,
     /// If set, only this and `consistency` are checked.
@@ -51,36 +51,36 @@ pub struct Judge {
 
 /// Returns the name of the promise that the clients' history satisfies a model.
 pub fn history_promise(level: Level) -> String {
-    ["The clients' history is ", level.phrase()].concat()
+    ["The clients' history is ", level.adjective()].concat()
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Broken {
+pub struct BrokenPromise {
     /// The promise's name.
     pub promise: String,
     pub at: Time,
     /// A sentence that states the evidence.
-    pub facts: String,
+    pub description: String,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Verdict {
+pub struct RunVerdict {
     /// The first promise that the run broke.
-    pub broken: Option<Broken>,
+    pub broken: Option<BrokenPromise>,
     /// The scenario including the reads that the recovery check sent, if any. It replays the failure exactly.
     pub replay_scenario: Option<Scenario>,
     /// Set if the simulation or the history check hit a limit. The run is then undecided, unless `broken` is set.
-    pub stopped: Option<Stop>,
-    pub simulated: Time,
-    pub events: u32,
+    pub stopped: Option<EarlyStop>,
+    pub simulated_until: Time,
+    pub event_count: u32,
 }
 
-impl Judge {
+impl RunChecker {
     /// Runs a scenario to its end, or until it breaks a promise.
     ///
     /// # Errors
     /// Fails if the scenario is invalid.
-    pub fn judge(&self, scenario: &Scenario) -> Result<Verdict, ValidationError> {
+    pub fn check(&self, scenario: &Scenario) -> Result<RunVerdict, ValidationError> {
         if let Some(lab) = &self.lab {
             return lab.check(scenario, self.consistency);
         }
@@ -88,7 +88,7 @@ impl Judge {
         // panicked.
         #[cfg(not(split))]
         {
-            if self.live.is_none()
+            if self.recovery_time.is_none()
                 && let Ok(verdict) = super::panics::catch_panic(|| self.check_untraced(scenario))
             {
                 return verdict;
@@ -99,30 +99,36 @@ impl Judge {
         self.check_untraced(scenario)
     }
 
-    fn check_untraced(&self, scenario: &Scenario) -> Result<Verdict, ValidationError> {
-        let query = ScreeningQuery { invariant: self.promise.as_deref(), wants_history: self.consistency.is_some() };
+    fn check_untraced(&self, scenario: &Scenario) -> Result<RunVerdict, ValidationError> {
+        let query =
+            ScreeningQuery { invariant: self.only_promise.as_deref(), wants_history: self.consistency.is_some() };
         let Screening { violation, halted_by, simulated, events, history, unanswered } = scenario.screen(query)?;
-        let stopped = halted_by.map(|limit| Stop { at: simulated, why: limit.to_string() });
+        let stopped = halted_by.map(|limit| EarlyStop { at: simulated, reason: limit.to_string() });
         let broken =
-            violation.map(|(promise, at, description)| Broken { promise: promise.to_owned(), at, facts: description });
+            violation.map(|(promise, at, description)| BrokenPromise { promise: promise.to_owned(), at, description });
         let overdue = || self.check_overdue(scenario, unanswered.filter(|_| stopped.is_none())?);
-        let mut verdict =
-            Verdict { broken: broken.or_else(overdue), replay_scenario: None, stopped, simulated, events };
+        let mut verdict = RunVerdict {
+            broken: broken.or_else(overdue),
+            replay_scenario: None,
+            stopped,
+            simulated_until: simulated,
+            event_count: events,
+        };
         self.check_history(scenario, history, &mut verdict);
         Ok(verdict)
     }
 
     /// Reports a request that is unanswered at the end, provided that the run left it enough time without faults.
-    fn check_overdue(&self, scenario: &Scenario, unanswered: String) -> Option<Broken> {
+    fn check_overdue(&self, scenario: &Scenario, unanswered: String) -> Option<BrokenPromise> {
         let last_action = scenario.script.last().map_or(Time::ZERO, |scheduled| scheduled.at);
-        let within = workload(scenario).filter(|_| self.is_checked(ANSWERS))?.answer_within;
-        let at = mended_at(scenario)?.max(last_action) + within;
+        let within = workload(scenario).filter(|_| self.is_checked(EVERY_REQUEST_ANSWERED))?.answer_within;
+        let at = all_healed_at(scenario)?.max(last_action) + within;
         let description = unanswered + ", after " + &model::headline::format_span(within) + " without a new fault";
-        (at <= scenario.until).then(|| Broken { promise: ANSWERS.to_owned(), at, facts: description })
+        (at <= scenario.until).then(|| BrokenPromise { promise: EVERY_REQUEST_ANSWERED.to_owned(), at, description })
     }
 
     /// Checks the clients' history and updates the verdict, unless the run has already broken another promise.
-    fn check_history(&self, scenario: &Scenario, mut records: Vec<OpRecord>, verdict: &mut Verdict) {
+    fn check_history(&self, scenario: &Scenario, mut records: Vec<OpRecord>, verdict: &mut RunVerdict) {
         let Some(level) = self.consistency.filter(|level| self.is_checked(&history_promise(*level))) else { return };
         if verdict.broken.is_some() {
             return;
@@ -130,16 +136,17 @@ impl Judge {
         // Local reads are allowed to be stale.
         records.retain(|record| !matches!(record.op, Op::Read { mode: ReadMode::Local, .. }));
         let names = Names::of_scenario(scenario);
-        let end = verdict.simulated;
-        let clients = ClientHistory::of(&records, end, &|id| names.of(id).to_owned());
+        let end = verdict.simulated_until;
+        let clients = ClientHistory::from_records(&records, end, &|id| names.of(id).to_owned());
         let report = clients.check_with_limits(&[level], HISTORY_LIMITS);
         let reason = match report.as_ref().map(|report| report.verdict(level)) {
             Ok(Some(history::Verdict::Holds)) => return,
             Ok(Some(history::Verdict::Fails(witness))) => {
-                let witness_ops = witness.core.iter().map(|&op| &records[clients.records[op as usize]]);
+                let witness_ops =
+                    witness.counterexample.iter().map(|&op| &records[clients.record_indexes[op as usize]]);
                 let at = witness_ops.filter_map(|record| Some(record.completion.as_ref()?.0)).max().unwrap_or(end);
                 let description = witness.sentence.trim_end_matches('.').to_owned();
-                verdict.broken = Some(Broken { promise: history_promise(level), at, facts: description });
+                verdict.broken = Some(BrokenPromise { promise: history_promise(level), at, description });
                 return;
             }
             Ok(Some(history::Verdict::Unknown(_))) => "it has too many possible orders to try",
@@ -148,11 +155,11 @@ impl Judge {
         };
         verdict
             .stopped
-            .get_or_insert(Stop { at: end, why: ["the clients' history can't be checked: ", reason].concat() });
+            .get_or_insert(EarlyStop { at: end, reason: ["the clients' history can't be checked: ", reason].concat() });
     }
 
     fn is_checked(&self, promise: &str) -> bool {
-        self.promise.as_ref().is_none_or(|only| only == promise)
+        self.only_promise.as_ref().is_none_or(|only| only == promise)
     }
 }
 
@@ -166,7 +173,7 @@ fn workload(scenario: &Scenario) -> Option<Workload> {
 /// Returns `None` if a fault is never healed, apart from the crashes that a [`Workload`] tolerates. A membership change
 /// counts as such a fault if removed servers can disrupt the cluster: without PreVote and CheckQuorum they depose one
 /// leader after another (Raft paper §6, "the third issue").
-pub fn mended_at(scenario: &Scenario) -> Option<Time> {
+pub fn all_healed_at(scenario: &Scenario) -> Option<Time> {
     let script = &scenario.script;
     let server_count = u8::try_from(scenario.nodes.len()).ok()?;
     let mut last = Time::ZERO;
@@ -187,7 +194,7 @@ pub fn mended_at(scenario: &Scenario) -> Option<Time> {
         }
         last = last.max(scheduled.at);
         match scheduled.action {
-            ref action if action.is_repaired_by(&script[index + 1..], server_count) => {}
+            ref action if action.is_healed_by(&script[index + 1..], server_count) => {}
             Action::Crash(Target::Process(id)) if left_down.contains(&id) => {}
             Action::Crash(Target::Process(id)) if left_down.len() < tolerated_crashes.into() => left_down.push(id),
             _ => return None,

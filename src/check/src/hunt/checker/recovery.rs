@@ -8,26 +8,31 @@ use registry::{Run, Scenario};
 use sim::{Action, ProcessId, Span, Time};
 
 use super::{
-    ANSWERS, Broken, Judge, LEADS_AGAIN, NEVER_PANICS, PROGRESS_AFTER_FAULTS, READS_AGAIN, Verdict, changes_voters,
-    mended_at, workload,
+    BrokenPromise, EVERY_REQUEST_ANSWERED, LEADER_AFTER_FAULTS, NEVER_PANICS, PROGRESS_AFTER_FAULTS,
+    READS_AFTER_FAULTS, RunChecker, RunVerdict, all_healed_at, changes_voters, workload,
 };
 use crate::hunt::panics::catch_panic;
-use crate::stop::{Stop, event_count};
+use crate::stop::{EarlyStop, event_count};
 
 /// Returns the names of all promises that a scenario can be checked against.
 ///
 /// # Errors
 /// Fails if the scenario is invalid.
-pub fn promises(scenario: &Scenario) -> Result<Vec<&'static str>, ValidationError> {
+pub fn promise_names(scenario: &Scenario) -> Result<Vec<&'static str>, ValidationError> {
     let run = scenario.start()?;
     let invariants = run.view().invariants.into_iter().map(|promise| promise.name);
     let progress = (!run.liveness_goals().is_empty()).then_some(PROGRESS_AFTER_FAULTS);
-    let answers = workload(scenario).map(|_| ANSWERS);
-    Ok(invariants.chain(answers).chain([LEADS_AGAIN, READS_AGAIN]).chain(progress).chain([NEVER_PANICS]).collect())
+    let answers = workload(scenario).map(|_| EVERY_REQUEST_ANSWERED);
+    Ok(invariants
+        .chain(answers)
+        .chain([LEADER_AFTER_FAULTS, READS_AFTER_FAULTS])
+        .chain(progress)
+        .chain([NEVER_PANICS])
+        .collect())
 }
 
-impl Judge {
-    pub(super) fn check_traced(&self, scenario: &Scenario) -> Result<Verdict, ValidationError> {
+impl RunChecker {
+    pub(super) fn check_traced(&self, scenario: &Scenario) -> Result<RunVerdict, ValidationError> {
         let mut run = match catch_panic(|| scenario.start()) {
             Ok(run) => run?,
             Err(panic) => return Ok(panicked_at_start(&panic)),
@@ -36,52 +41,62 @@ impl Judge {
         let (broken, stopped) = result.unwrap_or_else(|panic| (Some(panicked(run.cursor_time(), &panic)), None));
         let replay_scenario =
             broken.is_some().then(|| run.scenario()).filter(|replay| replay.script != scenario.script);
-        let mut verdict =
-            Verdict { broken, replay_scenario, stopped, simulated: run.cursor_time(), events: event_count(&run) };
+        let mut verdict = RunVerdict {
+            broken,
+            replay_scenario,
+            stopped,
+            simulated_until: run.cursor_time(),
+            event_count: event_count(&run),
+        };
         self.check_history(scenario, run.op_history(), &mut verdict);
         Ok(verdict)
     }
 
     /// Returns the first promise that the run broke, and the limit that stopped it.
-    fn run_to_end(&self, scenario: &Scenario, run: &mut Run) -> (Option<Broken>, Option<Stop>) {
-        let recovery_period = self.live.and_then(|within| {
-            let from = mended_at(scenario)?;
+    fn run_to_end(&self, scenario: &Scenario, run: &mut Run) -> (Option<BrokenPromise>, Option<EarlyStop>) {
+        let recovery_period = self.recovery_time.and_then(|within| {
+            let from = all_healed_at(scenario)?;
             Some((from, within)).filter(|_| from + within <= scenario.until)
         });
         let recovered = recovery_period.map(|(from, within)| check_recovery(scenario, run, from, within));
         run.seek(scenario.until);
-        let stopped = Stop::of(run);
+        let stopped = EarlyStop::find(run);
         // A run that hit a limit before its deadline might still have recovered.
-        let is_before_stop = |broken: &Broken| stopped.as_ref().is_none_or(|stop| broken.at < stop.at);
+        let is_before_stop = |broken: &BrokenPromise| stopped.as_ref().is_none_or(|stop| broken.at < stop.at);
         let recovery_failure =
             recovered.and_then(Result::err).filter(|broken| self.is_checked(&broken.promise) && is_before_stop(broken));
         let overdue = || workload(scenario).and_then(|_| self.check_untraced(scenario).ok()?.broken);
         (self.first_violation(run).or(recovery_failure).or_else(overdue), stopped)
     }
 
-    fn first_violation(&self, run: &Run) -> Option<Broken> {
+    fn first_violation(&self, run: &Run) -> Option<BrokenPromise> {
         let invariants = run.view().invariants.into_iter().filter(|invariant| self.is_checked(invariant.name));
         let violations = invariants.filter_map(|invariant| {
             let Violation { at, description, .. } = invariant.violation?;
-            Some(Broken { promise: invariant.name.to_owned(), at, facts: description })
+            Some(BrokenPromise { promise: invariant.name.to_owned(), at, description })
         });
         violations.min_by_key(|violation| violation.at)
     }
 }
 
-fn panicked(at: Time, panic: &str) -> Broken {
-    Broken { promise: NEVER_PANICS.to_owned(), at, facts: format!("the run panics at {at}: {panic}") }
+fn panicked(at: Time, panic: &str) -> BrokenPromise {
+    BrokenPromise { promise: NEVER_PANICS.to_owned(), at, description: format!("the run panics at {at}: {panic}") }
 }
 
-fn panicked_at_start(panic: &str) -> Verdict {
+fn panicked_at_start(panic: &str) -> RunVerdict {
     let broken = Some(panicked(Time::ZERO, panic));
-    Verdict { broken, replay_scenario: None, stopped: None, simulated: Time::ZERO, events: 0 }
+    RunVerdict { broken, replay_scenario: None, stopped: None, simulated_until: Time::ZERO, event_count: 0 }
 }
 
 /// Checks that the cluster works again in time.
 ///
 /// There must be a leader halfway through the recovery time, and the work outstanding then must be done by its end.
-fn check_recovery(scenario: &Scenario, run: &mut Run, healed_time: Time, recovery_time: Span) -> Result<(), Broken> {
+fn check_recovery(
+    scenario: &Scenario,
+    run: &mut Run,
+    healed_time: Time,
+    recovery_time: Span,
+) -> Result<(), BrokenPromise> {
     let halfway = healed_time + Span(recovery_time.0 / 2);
     let deadline = healed_time + recovery_time;
     run.seek(halfway);
@@ -95,7 +110,7 @@ fn check_recovery(scenario: &Scenario, run: &mut Run, healed_time: Time, recover
         Some((LivenessGoal { description: goal, .. }, _)) => {
             let description =
                 format!("every fault was healed at {healed_time}, but at {deadline} it still isn't true that {goal}");
-            Err(Broken { promise: PROGRESS_AFTER_FAULTS.to_owned(), at: deadline, facts: description })
+            Err(BrokenPromise { promise: PROGRESS_AFTER_FAULTS.to_owned(), at: deadline, description })
         }
         None => Ok(()),
     }
@@ -105,16 +120,21 @@ fn check_recovery(scenario: &Scenario, run: &mut Run, healed_time: Time, recover
 ///
 /// The reads come from the first client that is linked to as many servers as keep a log (or to all, if none does). That
 /// client gets extra time to find the current members.
-fn check_leader_and_reads(scenario: &Scenario, run: &mut Run, healed_time: Time, deadline: Time) -> Result<(), Broken> {
+fn check_leader_and_reads(
+    scenario: &Scenario,
+    run: &mut Run,
+    healed_time: Time,
+    deadline: Time,
+) -> Result<(), BrokenPromise> {
     let view = run.view();
     // A protocol without epochs has no leader.
     let has_leader = view.epoch_word.is_empty()
         || view.nodes.iter().any(|node| node.status == Status::Up && node.role.decides_writes());
     let broken =
-        |promise: &str, description| Err(Broken { promise: promise.to_owned(), at: deadline, facts: description });
+        |promise: &str, description| Err(BrokenPromise { promise: promise.to_owned(), at: deadline, description });
     if !has_leader {
         let description = format!("every fault was healed at {healed_time}, and nobody leads at {}", run.cursor_time());
-        return broken(LEADS_AGAIN, description);
+        return broken(LEADER_AFTER_FAULTS, description);
     }
     let log_count = view.nodes.iter().filter(|node| node.keeps_log).count();
     let server_count = if log_count == 0 && scenario.protocol.has_kv_clients() { view.nodes.len() } else { log_count };
@@ -129,7 +149,7 @@ fn check_leader_and_reads(scenario: &Scenario, run: &mut Run, healed_time: Time,
             let description = format!(
                 "every fault was healed at {healed_time}; a write to {key} had been acknowledged, and a read of {key} sent at {first_read_at} has no answer at {deadline}"
             );
-            broken(READS_AGAIN, description)
+            broken(READS_AFTER_FAULTS, description)
         }
         None => Ok(()),
     }

@@ -4,11 +4,11 @@
 use model::Op;
 use model::scenario::Scheduled;
 use model::system::Workload;
-use sim::{Action, By, Chance, Pick, ProcessId, Span, Target, Time};
+use sim::{Action, Initiator, KeyedRng, MessageSelector, ProcessId, Span, Target, Time};
 
 use super::fault::{Fault, FaultGenerator, heal_all};
-use super::params::Shape;
-use crate::hunt::mix::Kind;
+use super::params::ScheduleParams;
+use crate::hunt::mix::FaultKind;
 use crate::hunt::rng::RngStream;
 
 /// More faults than this in one run would mostly mask each other.
@@ -23,14 +23,14 @@ const RETRY_MS: u64 = 1_000;
 /// Actions with their times, in any order.
 type Script = Vec<(Time, Action<Op>)>;
 
-pub(super) fn generate(seed: u64, params: &Shape, workload: &Workload) -> Vec<Scheduled> {
-    let mut rng = RngStream::new(Chance::new(seed), 0);
-    let can_partition = workload.tolerated_crashes > 0 && params.faults_max > 0 && params.mix.has(Kind::Partition);
+pub(super) fn generate(seed: u64, params: &ScheduleParams, workload: &Workload) -> Vec<Scheduled> {
+    let mut rng = RngStream::new(KeyedRng::new(seed), 0);
+    let can_partition = workload.tolerated_crashes > 0 && params.faults_max > 0 && params.mix.has(FaultKind::Partition);
     let is_partition_run = can_partition && rng.one_in(3);
     let (mut script, requests_end) = random_requests(workload, is_partition_run, params, &mut rng);
 
     let (faults, used_kinds) = if is_partition_run {
-        (shifting_partitions(&script, params, &mut rng), vec![Kind::Partition])
+        (shifting_partitions(&script, params, &mut rng), vec![FaultKind::Partition])
     } else {
         let request_times: Vec<Time> = script.iter().map(|(at, _)| *at).chain([requests_end]).collect();
         mixed_faults(&request_times, params, &mut rng)
@@ -41,7 +41,7 @@ pub(super) fn generate(seed: u64, params: &Shape, workload: &Workload) -> Vec<Sc
     let final_actions = heal_all(params, &used_kinds).into_iter().chain(final_requests);
     script.extend(final_actions.map(|action| (params.quiet_from, action)));
 
-    if params.faults_max > 0 && params.mix.has(Kind::Crash) && !is_partition_run && rng.one_in(2) {
+    if params.faults_max > 0 && params.mix.has(FaultKind::Crash) && !is_partition_run && rng.one_in(2) {
         let latest_crash = requests_end.min(params.quiet_from);
         for _ in 0..workload.tolerated_crashes {
             let from = if rng.one_in(3) { Time::ZERO } else { Time(rng.below(latest_crash.0)) };
@@ -50,11 +50,16 @@ pub(super) fn generate(seed: u64, params: &Shape, workload: &Workload) -> Vec<Sc
         }
     }
     script.sort_by_key(|(at, _)| *at);
-    script.into_iter().map(|(at, action)| Scheduled { at, by: By::Lesson, action }).collect()
+    script.into_iter().map(|(at, action)| Scheduled { at, by: Initiator::Lesson, action }).collect()
 }
 
 /// Returns a sequence of the workload's requests, and the time at which the next one would be sent.
-fn random_requests(workload: &Workload, is_partition_run: bool, params: &Shape, rng: &mut RngStream) -> (Script, Time) {
+fn random_requests(
+    workload: &Workload,
+    is_partition_run: bool,
+    params: &ScheduleParams,
+    rng: &mut RngStream,
+) -> (Script, Time) {
     let requests_min = if is_partition_run { 9 } else { 3 };
     let gap_min_ms = if is_partition_run { BUSY_MS } else { 0 };
     let gap_limits_ms: &[u64] = if is_partition_run {
@@ -82,7 +87,7 @@ fn random_requests(workload: &Workload, is_partition_run: bool, params: &Shape, 
 }
 
 /// Converts a workload's request into an action. Returns `None` if the scenario doesn't have that client.
-fn request_action((client, op): &(u8, Op), params: &Shape) -> Option<Action<Op>> {
+fn request_action((client, op): &(u8, Op), params: &ScheduleParams) -> Option<Action<Op>> {
     (*client < params.client_count)
         .then(|| Action::Request { to: ProcessId(params.server_count + client).into(), op: op.clone() })
 }
@@ -91,7 +96,7 @@ fn crash_permanently(script: &mut Script, node: ProcessId, from: Time) {
     script.retain(|(at, action)| *at < from || *action != Action::Restart(node.into()));
     for (_, action) in script.iter_mut() {
         // The checker tolerates a node that stays down only after a plain crash.
-        if matches!(action, Action::CrashTorn { who: target, .. } if *target == node.into()) {
+        if matches!(action, Action::CrashTorn { target, .. } if *target == node.into()) {
             *action = Action::Crash(node.into());
         }
     }
@@ -99,7 +104,7 @@ fn crash_permanently(script: &mut Script, node: ProcessId, from: Time) {
 }
 
 /// Returns faults shortly after the given times, and the kinds that were used.
-fn mixed_faults(request_times: &[Time], params: &Shape, rng: &mut RngStream) -> (Script, Vec<Kind>) {
+fn mixed_faults(request_times: &[Time], params: &ScheduleParams, rng: &mut RngStream) -> (Script, Vec<FaultKind>) {
     let mix = params.mix.random_subset(rng);
     let mut script = Script::new();
     let mut used_kinds = Vec::new();
@@ -120,7 +125,7 @@ fn mixed_faults(request_times: &[Time], params: &Shape, rng: &mut RngStream) -> 
 
 /// Splits off another node before or during most requests. Bugs in quorums need several such changes in a row: an
 /// operation that stops half done, and later ones that each meet a different majority.
-fn shifting_partitions(requests: &Script, params: &Shape, rng: &mut RngStream) -> Script {
+fn shifting_partitions(requests: &Script, params: &ScheduleParams, rng: &mut RngStream) -> Script {
     let mut script = Script::new();
     for (sent_at, request) in requests {
         let Action::Request { to: Target::Process(client), .. } = request else { continue };
@@ -147,21 +152,23 @@ fn outage_duration(rng: &mut RngStream) -> Span {
 }
 
 /// Generates a fault. Unlike [`FaultGenerator`], it also cuts client links, and assumes few messages in flight.
-fn random_fault(kind: Kind, params: &Shape, rng: &mut RngStream) -> Fault {
-    let selector = Pick::Fitting { kind: None, from: None, to: None, nth: rng.one_of(&[0, 0, 0, 1, 1, 2]) };
-    let delay = Action::DelayMessage { pick: selector.clone(), by: Span(outage_duration(rng).0 / 4_000 * 1_000) };
+fn random_fault(kind: FaultKind, params: &ScheduleParams, rng: &mut RngStream) -> Fault {
+    let selector =
+        MessageSelector::Matching { kind: None, from: None, to: None, index: rng.one_of(&[0, 0, 0, 1, 1, 2]) };
+    let delay =
+        Action::DelayMessage { selector: selector.clone(), delay: Span(outage_duration(rng).0 / 4_000 * 1_000) };
     match kind {
-        Kind::Drop => Fault::one_shot(Action::DropMessage(selector)),
-        Kind::Delay => Fault::one_shot(delay),
-        Kind::Duplicate if rng.one_in(3) => Fault::one_shot(Action::DuplicateMessage(selector)),
-        Kind::Duplicate => Fault { inject: vec![Action::DuplicateMessage(selector), delay], heal: Vec::new() },
-        Kind::Cut if !params.client_links.is_empty() && (params.server_count == 1 || rng.one_in(3)) => {
+        FaultKind::Drop => Fault::one_shot(Action::DropMessage(selector)),
+        FaultKind::Delay => Fault::one_shot(delay),
+        FaultKind::Duplicate if rng.one_in(3) => Fault::one_shot(Action::DuplicateMessage(selector)),
+        FaultKind::Duplicate => Fault { inject: vec![Action::DuplicateMessage(selector), delay], heal: Vec::new() },
+        FaultKind::Cut if !params.client_links.is_empty() && (params.server_count == 1 || rng.one_in(3)) => {
             let (node, client) = rng.one_of(&params.client_links);
             let (from, to) = (Target::from(node), Target::from(client));
             let both_ways = rng.one_in(3);
             Fault::new(
-                Action::Cut { from: from.clone(), to: to.clone(), both: both_ways },
-                vec![Action::Heal { from, to, both: both_ways }],
+                Action::Cut { from: from.clone(), to: to.clone(), both_ways },
+                vec![Action::Heal { from, to, both_ways }],
             )
         }
         _ => FaultGenerator { params, rng }.generate(kind),

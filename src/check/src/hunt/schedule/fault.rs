@@ -4,10 +4,10 @@ use std::collections::BTreeMap;
 
 use model::op::{Admin, Op, ReadMode};
 use model::scenario::MembershipAlgorithm;
-use sim::{Action, Change, ClockChange, Latency, Pick, ProcessId, Span, Target};
+use sim::{Action, ClockChange, Latency, LinkOverride, MessageSelector, ProcessId, Span, Target};
 
-use super::params::Shape;
-use crate::hunt::mix::Kind;
+use super::params::ScheduleParams;
+use crate::hunt::mix::FaultKind;
 use crate::hunt::rng::RngStream;
 
 /// The largest drift of a `WildDrift` fault: 20%.
@@ -36,84 +36,84 @@ impl Fault {
 
 /// Picks the targets and amounts of a fault.
 pub(super) struct FaultGenerator<'a> {
-    pub(super) params: &'a Shape,
+    pub(super) params: &'a ScheduleParams,
     pub(super) rng: &'a mut RngStream,
 }
 
 impl FaultGenerator<'_> {
-    pub(super) fn generate(&mut self, kind: Kind) -> Fault {
+    pub(super) fn generate(&mut self, kind: FaultKind) -> Fault {
         match kind {
-            Kind::Cut => self.cut(),
-            Kind::Partition | Kind::PartitionOneWay if self.params.server_count < 2 => Fault::default(),
-            Kind::Partition => Fault::new(Action::Partition { groups: self.pick_groups() }, vec![Action::HealAll]),
-            Kind::PartitionOneWay => {
+            FaultKind::Cut => self.cut(),
+            FaultKind::Partition | FaultKind::PartitionOneWay if self.params.server_count < 2 => Fault::default(),
+            FaultKind::Partition => Fault::new(Action::Partition { groups: self.pick_groups() }, vec![Action::HealAll]),
+            FaultKind::PartitionOneWay => {
                 Fault::new(Action::PartitionOneWay { groups: self.pick_groups() }, vec![Action::HealAll])
             }
-            Kind::Isolate => Fault::new(Action::Isolate(self.pick_target()), vec![Action::HealAll]),
-            Kind::Crash => {
+            FaultKind::Isolate => Fault::new(Action::Isolate(self.pick_target()), vec![Action::HealAll]),
+            FaultKind::Crash => {
                 let target = self.pick_target();
                 Fault::new(Action::Crash(target.clone()), self.heal_target(&target, Action::Restart))
             }
-            Kind::Torn => {
+            FaultKind::Torn => {
                 let target = self.pick_target();
                 let kept_writes = u32::try_from(self.rng.below(4)).unwrap_or(0);
                 Fault::new(
-                    Action::CrashTorn { who: target.clone(), kept: kept_writes },
+                    Action::CrashTorn { target: target.clone(), kept_writes },
                     self.heal_target(&target, Action::Restart),
                 )
             }
-            Kind::Pause => {
+            FaultKind::Pause => {
                 let target = self.pick_target();
                 Fault::new(Action::Pause(target.clone()), self.heal_target(&target, Action::Resume))
             }
-            Kind::Slow => {
+            FaultKind::Slow => {
                 let target = self.pick_target();
                 let ms_per_input = u16::try_from(self.rng.in_range(1, 100)).unwrap_or(1);
-                let heal_actions = self.heal_target(&target, |target| Action::Slow { who: target, times: 0 });
-                Fault::new(Action::Slow { who: target, times: ms_per_input }, heal_actions)
+                let heal_actions = self.heal_target(&target, |target| Action::Slow { target, ms_per_input: 0 });
+                Fault::new(Action::Slow { target, ms_per_input }, heal_actions)
             }
             // Two clocks can drift in opposite directions, so each gets half of the bound.
-            Kind::Drift => self.drift(u64::from(self.params.drift_bound_ppm / 2)),
-            Kind::WildDrift => self.drift(WILD_DRIFT_PPM),
-            Kind::Step => {
+            FaultKind::Drift => self.drift(u64::from(self.params.drift_bound_ppm / 2)),
+            FaultKind::WildDrift => self.drift(WILD_DRIFT_PPM),
+            FaultKind::Step => {
                 let us = i64::try_from(self.rng.in_range(1, 10_000_000)).unwrap_or(1);
                 let us = if self.rng.one_in(2) { us } else { -us };
-                Fault::one_shot(Action::SetClock { who: self.pick_target(), change: ClockChange::Step(us) })
+                Fault::one_shot(Action::SetClock { target: self.pick_target(), change: ClockChange::Step(us) })
             }
-            Kind::Shape => self.shape_links(),
-            Kind::Drop => Fault::one_shot(Action::DropMessage(self.pick_message())),
-            Kind::Delay => {
+            FaultKind::Shape => self.shape_links(),
+            FaultKind::Drop => Fault::one_shot(Action::DropMessage(self.pick_message())),
+            FaultKind::Delay => {
                 let delay = self.rng.fault_duration();
-                Fault::one_shot(Action::DelayMessage { pick: self.pick_message(), by: delay })
+                Fault::one_shot(Action::DelayMessage { selector: self.pick_message(), delay })
             }
-            Kind::Duplicate => Fault::one_shot(Action::DuplicateMessage(self.pick_message())),
-            Kind::Expire if self.params.timers.is_empty() => Fault::default(),
-            Kind::Expire => {
+            FaultKind::Duplicate => Fault::one_shot(Action::DuplicateMessage(self.pick_message())),
+            FaultKind::Expire if self.params.timers.is_empty() => Fault::default(),
+            FaultKind::Expire => {
                 let timer = self.rng.one_of(self.params.timers).to_owned();
-                Fault::one_shot(Action::Expire { who: Target::Process(self.pick_server()), timer })
+                Fault::one_shot(Action::Expire { target: Target::Process(self.pick_server()), timer })
             }
-            Kind::Request => self.request(),
-            Kind::Transfer => {
+            FaultKind::Request => self.request(),
+            FaultKind::Transfer => {
                 let to = self.pick_server();
                 self.admin(Admin::TransferLeader(to))
             }
-            Kind::Members => self.change_members(),
-            Kind::Compact if !self.params.accepts_admin => Fault::default(),
-            Kind::Compact => {
+            FaultKind::Members => self.change_members(),
+            FaultKind::Compact if !self.params.accepts_admin => Fault::default(),
+            FaultKind::Compact => {
                 let to = Target::Process(self.pick_server());
                 Fault::one_shot(Action::Request { to, op: Op::Admin(Admin::CompactLog) })
             }
-            Kind::Wipe => {
+            FaultKind::Wipe => {
                 let target = Target::Process(self.pick_server());
                 Fault {
                     inject: vec![Action::Crash(target.clone()), Action::Wipe(target.clone())],
                     heal: vec![Action::Restart(target)],
                 }
             }
-            Kind::Lie => {
+            FaultKind::Lie => {
                 let target = Target::Process(self.pick_server());
-                let heal = Action::SetFsync { who: target.clone(), lies: false };
-                Fault::new(Action::SetFsync { who: target, lies: true }, vec![heal])
+                let heal = Action::SetFsync { target: target.clone(), is_lying: false };
+                Fault::new(Action::SetFsync { target, is_lying: true }, vec![heal])
             }
         }
     }
@@ -125,7 +125,7 @@ impl FaultGenerator<'_> {
     /// Picks the current leader one time in three, and otherwise a fixed server.
     fn pick_target(&mut self) -> Target {
         match self.params.leader_role {
-            Some(role) if self.rng.one_in(3) => Target::Role { role: role.to_owned(), nth: 0 },
+            Some(role) if self.rng.one_in(3) => Target::Role { role: role.to_owned(), index: 0 },
             _ => Target::Process(self.pick_server()),
         }
     }
@@ -153,8 +153,8 @@ impl FaultGenerator<'_> {
         let Some((from, to)) = self.pick_link() else { return Fault::default() };
         let (from, to) = (Target::Process(from), Target::Process(to));
         let both_ways = self.rng.one_in(2);
-        let heal = Action::Heal { from: from.clone(), to: to.clone(), both: both_ways };
-        Fault::new(Action::Cut { from, to, both: both_ways }, vec![heal])
+        let heal = Action::Heal { from: from.clone(), to: to.clone(), both_ways };
+        Fault::new(Action::Cut { from, to, both_ways }, vec![heal])
     }
 
     /// Splits the servers into two groups or, one time in four, up to three. No group is empty.
@@ -178,8 +178,8 @@ impl FaultGenerator<'_> {
         let ppm = i32::try_from(self.rng.in_range(0, max_ppm)).unwrap_or(0);
         let change = ClockChange::Drift(if self.rng.one_in(2) { ppm } else { -ppm });
         let target = Target::Process(self.pick_server());
-        let heal = Action::SetClock { who: target.clone(), change: ClockChange::Drift(0) };
-        Fault::new(Action::SetClock { who: target, change }, vec![heal])
+        let heal = Action::SetClock { target: target.clone(), change: ClockChange::Drift(0) };
+        Fault::new(Action::SetClock { target, change }, vec![heal])
     }
 
     fn shape_links(&mut self) -> Fault {
@@ -194,8 +194,8 @@ impl FaultGenerator<'_> {
         };
         let mut fault_rate = || rng.one_in(2).then(|| rng.fault_rate());
         let (loss, duplication, reordering) = (fault_rate(), fault_rate(), fault_rate());
-        let change = Change { latency, loss, duplication, reordering };
-        if change == Change::default() {
+        let change = LinkOverride { latency, loss, duplication, reordering };
+        if change == LinkOverride::default() {
             return Fault::default();
         }
         let (from, to) = match self.rng.below(3) {
@@ -204,16 +204,16 @@ impl FaultGenerator<'_> {
             _ => self.pick_link().map_or((None, None), |(from, to)| (Some(from.into()), Some(to.into()))),
         };
         let both_ways = self.rng.one_in(2);
-        let set_override = |change| Action::Shape { from: from.clone(), to: to.clone(), both: both_ways, change };
+        let set_override = |change| Action::Shape { from: from.clone(), to: to.clone(), both_ways, change };
         Fault::new(set_override(Some(change)), vec![set_override(None)])
     }
 
-    fn pick_message(&mut self) -> Pick {
+    fn pick_message(&mut self) -> MessageSelector {
         let pick_end = |generator: &mut Self| generator.rng.one_in(2).then(|| Target::Process(generator.pick_server()));
         let (from, to) = (pick_end(self), pick_end(self));
         // No server sends to itself, so constrain at most one end.
         let to = to.filter(|_| from.is_none());
-        Pick::Fitting { kind: None, from, to, nth: u8::try_from(self.rng.below(8)).unwrap_or(0) }
+        MessageSelector::Matching { kind: None, from, to, index: u8::try_from(self.rng.below(8)).unwrap_or(0) }
     }
 
     fn request(&mut self) -> Fault {
@@ -236,7 +236,7 @@ impl FaultGenerator<'_> {
     /// Sends an admin command to the current leader.
     fn admin(&self, admin: Admin) -> Fault {
         let Some(role) = self.params.leader_role.filter(|_| self.params.accepts_admin) else { return Fault::default() };
-        let leader = Target::Role { role: role.to_owned(), nth: 0 };
+        let leader = Target::Role { role: role.to_owned(), index: 0 };
         Fault::one_shot(Action::Request { to: leader, op: Op::Admin(admin) })
     }
 
@@ -261,22 +261,24 @@ impl FaultGenerator<'_> {
 }
 
 /// Returns the actions that heal every possible fault of these kinds.
-pub(super) fn heal_all(params: &Shape, used_kinds: &[Kind]) -> Vec<Action<Op>> {
+pub(super) fn heal_all(params: &ScheduleParams, used_kinds: &[FaultKind]) -> Vec<Action<Op>> {
     let on_all_servers =
         |heal: fn(Target) -> Action<Op>| (0..params.server_count).map(|id| heal(ProcessId(id).into())).collect();
     // The keys deduplicate and order the actions, so that a server restarts with a healed network and a working disk.
     let heal_actions = used_kinds.iter().filter_map(|kind| match kind {
-        Kind::Cut | Kind::Partition | Kind::PartitionOneWay | Kind::Isolate => Some((0, vec![Action::HealAll])),
-        Kind::Shape => Some((1, vec![Action::Shape { from: None, to: None, both: false, change: None }])),
-        Kind::Lie => Some((2, on_all_servers(|target| Action::SetFsync { who: target, lies: false }))),
-        Kind::Crash | Kind::Torn | Kind::Wipe => Some((3, on_all_servers(Action::Restart))),
-        Kind::Pause => Some((4, on_all_servers(Action::Resume))),
-        Kind::Slow => Some((5, on_all_servers(|target| Action::Slow { who: target, times: 0 }))),
-        Kind::Drift | Kind::WildDrift => {
-            Some((6, on_all_servers(|target| Action::SetClock { who: target, change: ClockChange::Drift(0) })))
+        FaultKind::Cut | FaultKind::Partition | FaultKind::PartitionOneWay | FaultKind::Isolate => {
+            Some((0, vec![Action::HealAll]))
         }
-        Kind::Step | Kind::Drop | Kind::Delay | Kind::Duplicate | Kind::Expire => None,
-        Kind::Request | Kind::Transfer | Kind::Members | Kind::Compact => None,
+        FaultKind::Shape => Some((1, vec![Action::Shape { from: None, to: None, both_ways: false, change: None }])),
+        FaultKind::Lie => Some((2, on_all_servers(|target| Action::SetFsync { target, is_lying: false }))),
+        FaultKind::Crash | FaultKind::Torn | FaultKind::Wipe => Some((3, on_all_servers(Action::Restart))),
+        FaultKind::Pause => Some((4, on_all_servers(Action::Resume))),
+        FaultKind::Slow => Some((5, on_all_servers(|target| Action::Slow { target, ms_per_input: 0 }))),
+        FaultKind::Drift | FaultKind::WildDrift => {
+            Some((6, on_all_servers(|target| Action::SetClock { target, change: ClockChange::Drift(0) })))
+        }
+        FaultKind::Step | FaultKind::Drop | FaultKind::Delay | FaultKind::Duplicate | FaultKind::Expire => None,
+        FaultKind::Request | FaultKind::Transfer | FaultKind::Members | FaultKind::Compact => None,
     });
     heal_actions.collect::<BTreeMap<u8, Vec<Action<Op>>>>().into_values().flatten().collect()
 }

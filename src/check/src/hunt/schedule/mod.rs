@@ -11,10 +11,10 @@ mod random_times;
 
 use model::scenario::Scheduled;
 
-pub use params::Shape;
+pub use params::ScheduleParams;
 
 /// Generates a fault schedule in time order. It is the same on every platform.
-pub fn generate_schedule(seed: u64, params: &Shape) -> Vec<Scheduled> {
+pub fn generate_schedule(seed: u64, params: &ScheduleParams) -> Vec<Scheduled> {
     match &params.workload {
         Some(workload) => around_requests::generate(seed, params, workload),
         None => random_times::generate(seed, params),

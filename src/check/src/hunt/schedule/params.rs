@@ -5,7 +5,7 @@ use model::system::Workload;
 use registry::Scenario;
 use sim::{ProcessId, Span, Time};
 
-use crate::hunt::mix::{Kind, Mix};
+use crate::hunt::mix::{FaultKind, FaultMix};
 
 /// The default length of the quiet period. In a short run it is the last quarter instead.
 const QUIET_PERIOD: Span = Span::from_secs(10);
@@ -15,7 +15,7 @@ const DEFAULT_DRIFT_BOUND_PPM: u32 = 10_000;
 
 /// Everything about a scenario that constrains its random schedules.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Shape {
+pub struct ScheduleParams {
     /// Servers have the lowest process ids, and clients follow.
     pub server_count: u8,
     pub client_count: u8,
@@ -25,7 +25,7 @@ pub struct Shape {
     pub faults_max: u32,
     /// The maximum number of actions in total.
     pub actions_max: usize,
-    pub mix: Mix,
+    pub mix: FaultMix,
     /// The largest relative drift between two clocks that the protocol tolerates.
     pub drift_bound_ppm: u32,
     pub accepts_admin: bool,
@@ -43,8 +43,8 @@ pub struct Shape {
     pub client_links: Vec<(ProcessId, ProcessId)>,
 }
 
-impl Shape {
-    pub fn of(scenario: &Scenario, faults_max: u32, mix: &Mix) -> Self {
+impl ScheduleParams {
+    pub fn new(scenario: &Scenario, faults_max: u32, mix: &FaultMix) -> Self {
         let count = |len: usize| u8::try_from(len).unwrap_or(u8::MAX);
         let profile = scenario.protocol.fault_search_profile(scenario.nodes.len());
         let quiet_period = match &profile.workload {
@@ -71,17 +71,17 @@ impl Shape {
 
     /// Extends the quiet period to the recovery time, provided that a quarter of the run remains for faults.
     #[must_use]
-    pub fn leaving(self, recovery: Option<Span>, until: Time) -> Self {
+    pub fn with_recovery_time(self, recovery: Option<Span>, until: Time) -> Self {
         let fits = |recovery: &Span| recovery.0 <= until.0 / 4 * 3;
         let quiet_from = recovery.filter(fits).map_or(self.quiet_from, |recovery| until - recovery);
         Self { quiet_from: quiet_from.min(self.quiet_from), ..self }
     }
 
     /// Whether the protocol has the features that this kind of fault needs.
-    pub fn has(&self, kind: Kind) -> bool {
+    pub fn supports(&self, kind: FaultKind) -> bool {
         match kind {
-            Kind::Transfer | Kind::Compact => self.accepts_admin,
-            Kind::Members => self.membership_changes.is_some(),
+            FaultKind::Transfer | FaultKind::Compact => self.accepts_admin,
+            FaultKind::Members => self.membership_changes.is_some(),
             _ => true,
         }
     }

@@ -2,23 +2,23 @@
 
 use model::Op;
 use model::scenario::Scheduled;
-use sim::{Action, By, Chance, Span, Time};
+use sim::{Action, Initiator, KeyedRng, Span, Time};
 
 use super::fault::{FaultGenerator, heal_all};
-use super::params::Shape;
-use crate::hunt::mix::Kind;
+use super::params::ScheduleParams;
+use crate::hunt::mix::FaultKind;
 use crate::hunt::rng::RngStream;
 
 /// One in this many faults lasts until the quiet period.
 const UNHEALED_ONE_IN: u64 = 8;
 
-pub(super) fn generate(seed: u64, params: &Shape) -> Vec<Scheduled> {
-    let source = Chance::new(seed);
+pub(super) fn generate(seed: u64, params: &ScheduleParams) -> Vec<Scheduled> {
+    let source = KeyedRng::new(seed);
     let mut rng = RngStream::new(source, 0);
     let mix = params.mix.random_subset(&mut rng);
     let fault_count = rng.in_range(u64::from(params.faults_max.min(1)), u64::from(params.faults_max));
     // Reserve space for the actions that start the quiet period.
-    let all_kinds: Vec<Kind> = Kind::all().collect();
+    let all_kinds: Vec<FaultKind> = FaultKind::all().collect();
     let actions_max = params.actions_max.saturating_sub(heal_all(params, &all_kinds).len());
 
     let mut script = Vec::new();
@@ -51,5 +51,5 @@ pub(super) fn generate(seed: u64, params: &Shape) -> Vec<Scheduled> {
 }
 
 fn append(script: &mut Vec<Scheduled>, at: Time, actions: Vec<Action<Op>>) {
-    script.extend(actions.into_iter().map(|action| Scheduled { at, by: By::Lesson, action }));
+    script.extend(actions.into_iter().map(|action| Scheduled { at, by: Initiator::Lesson, action }));
 }

@@ -20,7 +20,7 @@ pub fn round_amounts(scenario: &mut Scenario, still_fails: &mut dyn FnMut(&Scena
 
 fn round_action(action: &mut Action<Op>, digits: u32) {
     match action {
-        Action::DelayMessage { by: delay, .. } => round(&mut delay.0, digits),
+        Action::DelayMessage { delay, .. } => round(&mut delay.0, digits),
         Action::SetClock { change: ClockChange::Step(us), .. } => round(us, digits),
         Action::SetClock { change: ClockChange::Drift(ppm), .. } => round(ppm, digits),
         Action::Shape { change: Some(change), .. } => {

@@ -1,7 +1,7 @@
 //! Proposes simpler replacements for an action.
 
 use model::op::Op;
-use sim::{Action, Change, ProcessId, Target, Targets};
+use sim::{Action, LinkOverride, ProcessId, Target, Targets};
 
 /// Returns candidates to replace `action`, simplest first.
 ///
@@ -11,30 +11,30 @@ pub(super) fn simpler_actions(action: &Action<Op>, server_count: usize) -> Vec<A
     let mut candidates = with_role_replaced(action, server_count);
     match action {
         Action::Partition { groups } => {
-            candidates.extend(separated_pairs(groups).map(|(from, to)| Action::Cut { from, to, both: true }));
+            candidates.extend(separated_pairs(groups).map(|(from, to)| Action::Cut { from, to, both_ways: true }));
             candidates.extend(with_one_member_removed(groups).map(|groups| Action::Partition { groups }));
         }
         Action::PartitionOneWay { groups } => {
-            candidates.extend(separated_pairs(groups).map(|(from, to)| Action::Cut { from, to, both: false }));
+            candidates.extend(separated_pairs(groups).map(|(from, to)| Action::Cut { from, to, both_ways: false }));
             candidates.extend(with_one_member_removed(groups).map(|groups| Action::PartitionOneWay { groups }));
         }
         Action::Isolate(target) => {
             let others =
                 (0..server_count).filter_map(|id| u8::try_from(id).ok()).map(|id| Target::Process(ProcessId(id)));
             let others = others.filter(|other| other != target);
-            candidates.extend(others.map(|to| Action::Cut { from: target.clone(), to, both: true }));
+            candidates.extend(others.map(|to| Action::Cut { from: target.clone(), to, both_ways: true }));
         }
-        Action::Cut { from, to, both: true } => {
-            candidates.push(Action::Cut { from: from.clone(), to: to.clone(), both: false });
-            candidates.push(Action::Cut { from: to.clone(), to: from.clone(), both: false });
+        Action::Cut { from, to, both_ways: true } => {
+            candidates.push(Action::Cut { from: from.clone(), to: to.clone(), both_ways: false });
+            candidates.push(Action::Cut { from: to.clone(), to: from.clone(), both_ways: false });
         }
-        Action::CrashTorn { who: target, .. } => candidates.push(Action::Crash(target.clone())),
-        Action::DelayMessage { pick: selector, .. } => candidates.push(Action::DropMessage(selector.clone())),
-        Action::Shape { from, to, both: both_ways, change: Some(change) } => {
+        Action::CrashTorn { target, .. } => candidates.push(Action::Crash(target.clone())),
+        Action::DelayMessage { selector, .. } => candidates.push(Action::DropMessage(selector.clone())),
+        Action::Shape { from, to, both_ways, change: Some(change) } => {
             let shape = |change, both_ways| Action::Shape {
                 from: from.clone(),
                 to: to.clone(),
-                both: both_ways,
+                both_ways,
                 change: Some(change),
             };
             candidates.extend(with_one_field_cleared(change).into_iter().map(|change| shape(change, *both_ways)));
@@ -83,12 +83,12 @@ fn with_one_member_removed(groups: &[Vec<Target>]) -> impl Iterator<Item = Vec<V
 }
 
 /// Returns every way to clear one field that leaves at least one set.
-fn with_one_field_cleared(change: &Change) -> Vec<Change> {
+fn with_one_field_cleared(change: &LinkOverride) -> Vec<LinkOverride> {
     let candidates = [
-        Change { latency: None, ..*change },
-        Change { loss: None, ..*change },
-        Change { duplication: None, ..*change },
-        Change { reordering: None, ..*change },
+        LinkOverride { latency: None, ..*change },
+        LinkOverride { loss: None, ..*change },
+        LinkOverride { duplication: None, ..*change },
+        LinkOverride { reordering: None, ..*change },
     ];
-    candidates.into_iter().filter(|candidate| candidate != change && *candidate != Change::default()).collect()
+    candidates.into_iter().filter(|candidate| candidate != change && *candidate != LinkOverride::default()).collect()
 }

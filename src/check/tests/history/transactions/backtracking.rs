@@ -3,12 +3,12 @@
 //! Transactions `4k` and `4k + 1` write key `k`, and `4k + 2` and `4k + 3` read their values. Nothing reveals which
 //! write came first, but the readers also read from random writers of other keys, so the orders constrain each other.
 
-use check::history::Kind;
+use check::history::EventType;
 use check::transactions::KeyKind;
 
 use super::store::{LoggedTransaction, Op};
 use super::{UNTIMED_LEVELS, check_log, shuffle, verdict};
-use crate::chance::Chance;
+use crate::generator::Rng;
 
 const KEYS: u64 = 8;
 
@@ -16,7 +16,7 @@ const KEYS: u64 = 8;
 fn the_search_finds_a_write_order_if_and_only_if_one_exists() {
     let mut solvable_count = 0;
     for seed in 0..500 {
-        let mut rng = Chance(seed);
+        let mut rng = Rng(seed);
         let mut pick = |role: u64| 4 * rng.below(KEYS) + role + rng.below(2);
         let mut links: Vec<(u64, u64)> = (0..105).map(|_| (pick(0), pick(2))).collect();
         links.retain(|(writer, reader)| writer / 4 != reader / 4);
@@ -44,7 +44,7 @@ fn build_log(links: &[(u64, u64)]) -> Vec<LoggedTransaction> {
             ops.extend((writer == index).then_some(Op::Write(key, 1)));
             ops.extend((reader == index).then(|| Op::Read(key, vec![1])));
         }
-        LoggedTransaction { kind: KeyKind::Register, ops, completion: Kind::Ok, span: (0, 0) }
+        LoggedTransaction { kind: KeyKind::Register, ops, completion: EventType::Ok, span: (0, 0) }
     };
     (0..4 * KEYS).map(transaction).collect()
 }

@@ -3,7 +3,7 @@
 
 use std::collections::BTreeMap;
 
-use check::history::Kind;
+use check::history::EventType;
 use check::transactions::Level;
 
 use super::store::{LoggedTransaction, Op, apply};
@@ -14,26 +14,26 @@ type State = BTreeMap<u64, Vec<u64>>;
 impl LoggedTransaction {
     /// Whether it was acknowledged before the other began.
     pub(crate) fn precedes(&self, other: &Self) -> bool {
-        self.completion == Kind::Ok && self.span.1 < other.span.0
+        self.completion == EventType::Ok && self.span.1 < other.span.0
     }
 }
 
 pub(super) fn satisfies(log: &[LoggedTransaction], level: Level) -> bool {
     let candidates: Vec<&LoggedTransaction> =
-        log.iter().filter(|transaction| transaction.completion != Kind::Fail).collect();
+        log.iter().filter(|transaction| transaction.completion != EventType::Fail).collect();
     can_extend(&candidates, &mut vec![State::new()], level)
 }
 
 /// Whether the remaining transactions can commit after these states. Those of unknown outcome need not.
 fn can_extend(remaining: &[&LoggedTransaction], states: &mut Vec<State>, level: Level) -> bool {
-    remaining.iter().all(|transaction| transaction.completion == Kind::Info)
+    remaining.iter().all(|transaction| transaction.completion == EventType::Info)
         || (0..remaining.len()).any(|index| {
             let mut rest = remaining.to_vec();
             let next = rest.remove(index);
             if level == Level::StrictSerializable && rest.iter().any(|other| other.precedes(next)) {
                 return false;
             }
-            if next.completion == Kind::Ok && !may_commit(next, states, level) {
+            if next.completion == EventType::Ok && !may_commit(next, states, level) {
                 return false;
             }
             let mut state = states[states.len() - 1].clone();

@@ -1,6 +1,6 @@
 //! The smallest history of each anomaly.
 
-use check::history::Kind;
+use check::history::EventType;
 use check::transactions::AnomalyKind::{self, *};
 use check::transactions::KeyKind::{self, List, Register};
 use check::transactions::Level;
@@ -42,13 +42,14 @@ pub(super) const CATALOG: [(AnomalyKind, &[KeyKind], &str); 24] = [
 /// outcome. The keys don't collide with those of a simulated store.
 pub(super) fn parse(kind: KeyKind, text: &str) -> Vec<LoggedTransaction> {
     let parse_transaction = |(text, time): (&str, u64)| {
-        let mut transaction = LoggedTransaction { kind, ops: Vec::new(), completion: Kind::Ok, span: (time, time) };
+        let mut transaction =
+            LoggedTransaction { kind, ops: Vec::new(), completion: EventType::Ok, span: (time, time) };
         for word in text.split_whitespace() {
             let key = 1_000_000 + u64::from(word.as_bytes()[1]);
             let values: Vec<u64> = word.chars().filter_map(|digit| digit.to_digit(10)).map(u64::from).collect();
             match word {
-                "fail" => transaction.completion = Kind::Fail,
-                "info" => transaction.completion = Kind::Info,
+                "fail" => transaction.completion = EventType::Fail,
+                "info" => transaction.completion = EventType::Info,
                 _ if word.starts_with('w') => transaction.ops.push(Op::Write(key, values[0])),
                 _ => transaction.ops.push(Op::Read(key, values)),
             }

@@ -1,6 +1,6 @@
 //! Checks the cycles of a report against the log, so that a right verdict can't hide a wrong explanation.
 
-use check::history::Kind;
+use check::history::EventType;
 use check::transactions::{AnomalyKind, Basis, Conflict, Dependency, Evidence, KeyKind, Level, OpId, Report};
 
 use super::store::{LoggedTransaction, Op};
@@ -9,7 +9,7 @@ use super::store::{LoggedTransaction, Op};
 pub(super) fn verify(log: &[LoggedTransaction], report: &Report) {
     for anomaly in &report.anomalies {
         match &anomaly.evidence {
-            Evidence::Read(read, _) => assert_eq!(log[read.transaction].completion, Kind::Ok),
+            Evidence::Read(read, _) => assert_eq!(log[read.transaction].completion, EventType::Ok),
             Evidence::Cycle(cycle) => {
                 assert!(cycle.iter().all(|step| !matches!(step.basis, Basis::Assumed | Basis::Forced)));
                 verify_cycle(log, anomaly.kind, cycle);
@@ -31,7 +31,7 @@ fn verify_cycle(log: &[LoggedTransaction], kind: AnomalyKind, cycle: &[Dependenc
         assert_eq!(step.to.transaction, next.from.transaction, "{log:?} {cycle:?}");
         assert_eq!(cycle.iter().filter(|other| other.from.transaction == step.from.transaction).count(), 1);
         assert!(
-            log[step.from.transaction].completion != Kind::Fail && is_supported_by_log(log, step),
+            log[step.from.transaction].completion != EventType::Fail && is_supported_by_log(log, step),
             "{log:?} {step:?}"
         );
     }

@@ -9,10 +9,10 @@ mod store;
 
 use std::collections::BTreeMap;
 
-use check::history::{ExceededLimit, Kind, Limits};
-use check::transactions::{AnomalyKind, Evidence, KeyKind, Level, Report, Verdict, judge};
+use check::history::{EventType, ExceededLimit, Limits};
+use check::transactions::{AnomalyKind, Evidence, KeyKind, Level, Report, Verdict, check_transactions};
 
-use crate::chance::Chance;
+use crate::generator::Rng;
 use catalog::{CATALOG, parse};
 use store::{LoggedTransaction, Op, Workload, apply, record, run};
 
@@ -29,7 +29,7 @@ fn check_log(log: &[LoggedTransaction]) -> Report {
 fn check_log_up_to(level: Level, log: &[LoggedTransaction]) -> Report {
     let mut log = log.to_vec();
     log.sort_by_key(|transaction| transaction.span.0);
-    let report = judge(&record(&log), level, Limits::default());
+    let report = check_transactions(&record(&log), level, Limits::default());
     evidence::verify(&log, &report);
     report
 }
@@ -42,20 +42,20 @@ fn verdict(holds: bool) -> Verdict {
     if holds { Verdict::Holds } else { Verdict::Fails }
 }
 
-fn random_workload(rng: &mut Chance, level: Level, kind: KeyKind, transactions: usize) -> Workload {
+fn random_workload(rng: &mut Rng, level: Level, kind: KeyKind, transactions: usize) -> Workload {
     Workload {
         level,
         kind,
-        transactions,
-        clients: 2 + rng.below(4),
-        keys: 1 + rng.below(4),
+        transaction_count: transactions,
+        client_count: 2 + rng.below(4),
+        key_count: 1 + rng.below(4),
         ops_max: 2 + rng.below(3),
-        unknown: *rng.pick(&[0, 0, 10, 30]),
+        unknown_percent: *rng.pick(&[0, 0, 10, 30]),
     }
 }
 
 /// Gives each transaction a random time, so that the order of the events is no help to the search.
-fn shuffle(rng: &mut Chance, log: &mut [LoggedTransaction]) {
+fn shuffle(rng: &mut Rng, log: &mut [LoggedTransaction]) {
     for transaction in log {
         let time = rng.below(100);
         transaction.span = (time, time);
@@ -66,7 +66,7 @@ fn shuffle(rng: &mut Chance, log: &mut [LoggedTransaction]) {
 fn the_history_of_a_store_satisfies_its_level_and_is_decided_at_the_others() {
     let mut next_level_fails = BTreeMap::new();
     for seed in 0..6_000 {
-        let mut rng = Chance(seed);
+        let mut rng = Rng(seed);
         let level = *rng.pick(&UNTIMED_LEVELS);
         let kind = *rng.pick(&KINDS);
         let workload = random_workload(&mut rng, level, kind, 20);
@@ -89,7 +89,7 @@ fn the_history_of_a_store_satisfies_its_level_and_is_decided_at_the_others() {
 #[test]
 fn an_anomaly_among_serializable_transactions_is_named_and_nothing_else_is() {
     for seed in 0..6_000 {
-        let mut rng = Chance(seed);
+        let mut rng = Rng(seed);
         let &(anomaly, key_kinds, text) = rng.pick(&CATALOG);
         let kind = *rng.pick(key_kinds);
         let workload = random_workload(&mut rng, Level::Serializable, kind, 10);
@@ -118,7 +118,7 @@ fn brute_force_confirms_which_levels_each_anomaly_rules_out() {
 }
 
 /// Replaces the results of some reads with a random prefix of the key's writes, occasionally skipping one.
-fn corrupt_reads(rng: &mut Chance, log: &mut [LoggedTransaction], percent: u64) {
+fn corrupt_reads(rng: &mut Rng, log: &mut [LoggedTransaction], percent: u64) {
     let writes: Vec<Op> = log.iter().flat_map(|transaction| transaction.ops.clone()).collect();
     for transaction in log {
         for op in &mut transaction.ops {
@@ -141,7 +141,7 @@ fn corrupt_reads(rng: &mut Chance, log: &mut [LoggedTransaction], percent: u64) 
 
 /// Transactions that each read from one snapshot and write without any check: the reads are all plausible, so the
 /// verdict often depends on the search.
-fn unchecked_snapshots(rng: &mut Chance, kind: KeyKind, transactions: u64) -> Vec<LoggedTransaction> {
+fn unchecked_snapshots(rng: &mut Rng, kind: KeyKind, transactions: u64) -> Vec<LoggedTransaction> {
     let mut states = vec![BTreeMap::<u64, Vec<u64>>::new()];
     let mut log = Vec::new();
     for value in 0..transactions {
@@ -158,7 +158,7 @@ fn unchecked_snapshots(rng: &mut Chance, kind: KeyKind, transactions: u64) -> Ve
             }
         }
         states.push(state);
-        log.push(LoggedTransaction { kind, ops: [reads, writes].concat(), completion: Kind::Ok, span: (0, 0) });
+        log.push(LoggedTransaction { kind, ops: [reads, writes].concat(), completion: EventType::Ok, span: (0, 0) });
     }
     log
 }
@@ -167,7 +167,7 @@ fn assert_matches_brute_force(kind: KeyKind) {
     let mut by_levels_held = [0; 4];
     let mut searched_count = 0;
     for seed in 0..4_000 {
-        let mut rng = Chance(seed);
+        let mut rng = Rng(seed);
         let mut log = if rng.percent_chance(40) {
             unchecked_snapshots(&mut rng, kind, 5)
         } else {
@@ -214,12 +214,15 @@ fn a_transaction_of_unknown_outcome_counts_only_if_it_was_seen_and_its_reads_nev
 #[test]
 fn a_search_that_exceeds_a_limit_leaves_the_verdict_unknown() {
     let history = record(&parse(KeyKind::Register, "wx1 | wx2 | rx1 | wy1 | wy2 | ry1"));
-    assert_eq!(judge(&history, Level::Serializable, Limits::default()).verdict(Level::Serializable), Verdict::Holds);
+    assert_eq!(
+        check_transactions(&history, Level::Serializable, Limits::default()).verdict(Level::Serializable),
+        Verdict::Holds
+    );
     for (limits, limit) in [
         (Limits { steps: 0, ..Limits::default() }, ExceededLimit::Steps(0)),
         (Limits { bytes: 0, ..Limits::default() }, ExceededLimit::Bytes(0)),
     ] {
-        let report = judge(&history, Level::Serializable, limits);
+        let report = check_transactions(&history, Level::Serializable, limits);
         assert_eq!(report.anomalies, []);
         let unknown = Verdict::Unknown(limit);
         assert_eq!(UNTIMED_LEVELS.map(|level| report.verdict(level)), [Verdict::Holds, unknown, unknown]);
@@ -231,12 +234,15 @@ fn a_cycle_as_long_as_the_history_needs_no_deep_stack() {
     const LENGTH: u64 = 20_000;
     let link = |key: u64| {
         let ops = vec![Op::Read(key, vec![1]), Op::Write((key + 1) % LENGTH, 1)];
-        LoggedTransaction { kind: KeyKind::Register, ops, completion: Kind::Ok, span: (key, key) }
+        LoggedTransaction { kind: KeyKind::Register, ops, completion: EventType::Ok, span: (key, key) }
     };
     let history = record(&(0..LENGTH).map(link).collect::<Vec<_>>());
     let small_stack = std::thread::Builder::new().stack_size(128 << 10);
-    let report =
-        small_stack.spawn(move || judge(&history, Level::Serializable, Limits::default())).unwrap().join().unwrap();
+    let report = small_stack
+        .spawn(move || check_transactions(&history, Level::Serializable, Limits::default()))
+        .unwrap()
+        .join()
+        .unwrap();
     assert_eq!(anomaly_kinds(&report), [AnomalyKind::CircularFlow]);
     assert!(matches!(&report.anomalies[0].evidence, Evidence::Cycle(cycle) if cycle.len() as u64 == LENGTH));
 }

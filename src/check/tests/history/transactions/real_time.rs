@@ -7,7 +7,7 @@ use check::transactions::{AnomalyKind, Evidence, KeyKind, Level, Verdict};
 use super::catalog::parse;
 use super::store::{Workload, run};
 use super::{KINDS, anomaly_kinds, brute_force, check_log_up_to, corrupt_reads, random_workload, verdict};
-use crate::chance::Chance;
+use crate::generator::Rng;
 
 const STRICT: Level = Level::StrictSerializable;
 
@@ -15,7 +15,7 @@ const STRICT: Level = Level::StrictSerializable;
 fn strict_verdicts_match_brute_force() {
     let mut anomaly_counts: BTreeMap<Option<AnomalyKind>, u32> = BTreeMap::new();
     for seed in 0..10_000 {
-        let mut rng = Chance(seed);
+        let mut rng = Rng(seed);
         let kind = *rng.pick(&KINDS);
         let workload = random_workload(&mut rng, STRICT, kind, 6);
         let mut log = run(&mut rng, &workload);
@@ -42,9 +42,16 @@ fn strict_verdicts_match_brute_force() {
 #[test]
 fn a_long_history_of_a_strict_store_is_decided_within_the_default_limits() {
     for kind in KINDS {
-        let workload =
-            Workload { level: STRICT, kind, transactions: 20_000, clients: 10, keys: 20, ops_max: 4, unknown: 2 };
-        let report = check_log_up_to(STRICT, &run(&mut Chance(1), &workload));
+        let workload = Workload {
+            level: STRICT,
+            kind,
+            transaction_count: 20_000,
+            client_count: 10,
+            key_count: 20,
+            ops_max: 4,
+            unknown_percent: 2,
+        };
+        let report = check_log_up_to(STRICT, &run(&mut Rng(1), &workload));
         assert_eq!(report.verdict(STRICT), Verdict::Holds, "{kind:?}");
     }
 }

@@ -34,17 +34,19 @@ pub(crate) fn load_lab_with_lesson_text(argument: &str) -> Result<(Lab, LessonTe
         let (loaded, lesson_text) = load_from_lesson(Path::new(lesson), id)?;
         return Ok((loaded.lab, lesson_text));
     }
-    let toml = course::saved::text(Path::new(argument)).map_err(|problem| CliError::from_problems(&[problem]))?;
+    let toml = course::text_file::read(Path::new(argument)).map_err(|problem| CliError::from_problems(&[problem]))?;
     course::lab_file::parse_with_lesson_text(argument, &toml).map_err(|problems| CliError::from_problems(&problems))
 }
 
 /// Decodes a share link into a lab whose poster is at the link's moment. Returns `None` for any other argument.
 pub(crate) fn load_lab_from_link(argument: &str) -> Result<Option<Lab>, CliError> {
-    let Some(link) = labs::link::read(argument).filter(|link| !link.run.is_empty()) else { return Ok(None) };
+    let Some(link) = labs::share_link::parse(argument).filter(|link| !link.run_code.is_empty()) else {
+        return Ok(None);
+    };
     let (scenario, poster) =
-        labs::decode_run(&link.run).map_err(|error| CliError(format!("can't decode the share link: {error}")))?;
+        labs::decode_run(&link.run_code).map_err(|error| CliError(format!("can't decode the share link: {error}")))?;
     Ok(Some(Lab {
-        id: link.lab,
+        id: link.lab_id,
         title: String::new(),
         number: String::new(),
         caption: String::new(),
@@ -53,7 +55,7 @@ pub(crate) fn load_lab_from_link(argument: &str) -> Result<Option<Lab>, CliError
         size: Size::default(),
         panels: Vec::new(),
         controls: Vec::new(),
-        slowed: 1,
+        slowdown: 1,
         challenge: None,
     }))
 }
@@ -82,7 +84,7 @@ fn load_from_lesson(lesson: &Path, id: &str) -> Result<(LoadedLab, LessonText), 
     };
 
     let mut claims = block.claims.clone();
-    for prediction in page.predicts().filter(|prediction| prediction.plate == id) {
+    for prediction in page.predictions().filter(|prediction| prediction.figure_id == id) {
         claims.extend_from_slice(&prediction.claims);
     }
     let loaded = LoadedLab { lab: block.lab.clone(), claims, file: page.file.clone(), line: block.line };

@@ -6,7 +6,7 @@ use std::fs::File;
 use std::io::stdin;
 use std::path::{Path, PathBuf};
 
-use history_formats::{Reading, Recorded};
+use history_formats::{ReadOptions, RecordedEvents};
 
 use crate::error::CliError;
 
@@ -36,12 +36,12 @@ pub(super) fn find_history(path: &Path) -> Result<PathBuf, CliError> {
 }
 
 /// Parses a file, or standard input if the path is `-`.
-pub(super) fn read_history(path: &Path, options: Reading) -> Result<Recorded, CliError> {
+pub(super) fn read_history(path: &Path, options: ReadOptions) -> Result<RecordedEvents, CliError> {
     let decoded = if path.as_os_str() == "-" {
-        history_formats::text(stdin().lock())?
+        history_formats::decode(stdin().lock())?
     } else {
         let file = File::open(path).map_err(|error| CliError(format!("can't be opened: {error}")))?;
-        history_formats::text(file)?
+        history_formats::decode(file)?
     };
     Ok(history_formats::read(decoded, options)?)
 }

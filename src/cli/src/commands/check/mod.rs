@@ -13,7 +13,7 @@ mod transactions;
 
 use std::process::ExitCode;
 
-use history_formats::Recorded;
+use history_formats::RecordedEvents;
 
 use crate::error::CliError;
 use crate::output;
@@ -35,8 +35,8 @@ fn check_file(options: &Options) -> Result<u8, CliError> {
     let recorded = input::read_history(&path, options.read_options()).map_err(|error| CliError::at(&path, &error))?;
     let name = path.display().to_string();
     let (report, code) = match recorded {
-        Recorded::Operations(recorder, notes) => operations::check(&name, recorder, notes, options)?,
-        Recorded::Transactions(recorder) => transactions::check(&name, recorder, options)?,
+        RecordedEvents::Operations(recorder, notes) => operations::check(&name, recorder, notes, options)?,
+        RecordedEvents::Transactions(recorder) => transactions::check(&name, recorder, options)?,
     };
     output::print(report);
     Ok(code)

@@ -16,16 +16,17 @@ pub(super) fn check(
     mut notes: Vec<String>,
     options: &Options,
 ) -> Result<(String, u8), CliError> {
-    let (history, history_notes) = history_formats::first::history(recorder, &options.initial, options.read_options())?;
+    let (history, history_notes) =
+        history_formats::initial::finish_history(recorder, &options.initial, options.read_options())?;
     let levels =
         requested_levels(options).map_err(|reason| CliError(format!("{name}: has single operations, but {reason}")))?;
     let settings = check::history::Options {
-        kind: options.model,
+        model: options.model,
         limits: options.limits(),
         threads: options.jobs.unwrap_or_else(default_job_count),
     };
-    let report =
-        check::history::judge(&history, &levels, settings).map_err(|error| CliError(format!("{name}: {error}")))?;
+    let report = check::history::check_history(&history, &levels, settings)
+        .map_err(|error| CliError(format!("{name}: {error}")))?;
 
     if let Some(path) = &options.html {
         std::fs::write(path, html::render_page(name, &history, &report, settings))
@@ -33,12 +34,12 @@ pub(super) fn check(
     }
 
     notes.extend(history_notes);
-    notes.extend(history_formats::first::hint(&history, &report));
+    notes.extend(history_formats::initial::suggest_initial_value(&history, &report));
     let text = if options.json {
-        history_formats::report::json(&history, &report, &notes)? + "\n"
+        history_formats::report::render_json(&history, &report, &notes)? + "\n"
     } else {
         let note_lines: String = notes.iter().map(|note| format!("{note}\n")).collect();
-        history_formats::report::words(name, &history, &report) + &note_lines
+        history_formats::report::render_text(name, &history, &report) + &note_lines
     };
     Ok((text, exit_code_for(&report)))
 }
@@ -50,7 +51,7 @@ fn requested_levels(options: &Options) -> Result<Vec<Level>, String> {
         Some(Consistency::Model(level)) => Ok(vec![level]),
         Some(Consistency::Strongest) => Ok(Level::ALL.to_vec()),
         Some(Consistency::Isolation(level)) => {
-            Err(format!("`--consistency {}` is for transactions; try `linearizable` or `strongest`", level.word))
+            Err(format!("`--consistency {}` is for transactions; try `linearizable` or `strongest`", level.name))
         }
     }
 }
@@ -60,7 +61,7 @@ fn exit_code_for(report: &Report) -> u8 {
     for (_, verdict) in &report.verdicts {
         match verdict {
             Verdict::Holds => return exit_code::HOLDS,
-            Verdict::Unknown(_) | Verdict::NotJudged { .. } => return exit_code::UNKNOWN,
+            Verdict::Unknown(_) | Verdict::Unsupported { .. } => return exit_code::UNKNOWN,
             Verdict::Fails(_) => {}
         }
     }

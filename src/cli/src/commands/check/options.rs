@@ -6,7 +6,7 @@ use std::str::FromStr;
 use check::history::{Level, Limits, ModelKind};
 use course::problem::suggest;
 use history_formats::transactions::levels::NamedLevel;
-use history_formats::{First, Pairs, Reading};
+use history_formats::{InitialValue, PairMode, ReadOptions};
 
 const BYTES_PER_MIB: u64 = 1 << 20;
 
@@ -44,10 +44,10 @@ pub(crate) struct Options {
     /// The initial state: a register's value, the process that holds a lock, or a queue's contents as a list. KEY=VALUE
     /// sets a single key. Can be repeated
     #[arg(long, value_name = "[KEY=]VALUE", allow_hyphen_values = true)]
-    pub(super) initial: Vec<First>,
+    pub(super) initial: Vec<InitialValue>,
     /// Read a value `[a b]` as key a with value b (split), or as one value (whole) [default: inferred from the values]
     #[arg(long)]
-    pub(super) pairs: Option<Pairs>,
+    pub(super) pairs: Option<PairMode>,
     /// Treat a number and a string of its digits, such as 4 and "4", as different values
     #[arg(long)]
     pub(super) exact_values: bool,
@@ -69,8 +69,8 @@ pub(crate) struct Options {
 }
 
 impl Options {
-    pub(super) fn read_options(&self) -> Reading {
-        Reading { pairs: self.pairs, is_exact: self.exact_values }
+    pub(super) fn read_options(&self) -> ReadOptions {
+        ReadOptions { pairs: self.pairs, is_exact: self.exact_values }
     }
 
     pub(super) fn limits(&self) -> Limits {
@@ -104,8 +104,8 @@ impl FromStr for Consistency {
         if let Ok(level) = name.parse() {
             return Ok(Self::Model(level));
         }
-        let mut known = Level::ALL.map(Level::word).to_vec();
-        known.extend(NamedLevel::all().map(|level| level.word));
+        let mut known = Level::ALL.map(Level::name).to_vec();
+        known.extend(NamedLevel::all().map(|level| level.name));
         known.push("strongest");
         Err(format!("unknown consistency model `{text}`; {}", suggest(&name, known)))
     }
@@ -115,8 +115,8 @@ fn parse_model(name: &str) -> Result<ModelKind, String> {
     if matches!(name, "list-append" | "rw-register") {
         return Err("transactions are detected automatically; leave `--model` out".to_owned());
     }
-    ModelKind::ALL.into_iter().find(|kind| kind.word() == name).ok_or_else(|| {
-        let help = suggest(name, ModelKind::ALL.map(ModelKind::word));
+    ModelKind::ALL.into_iter().find(|kind| kind.name() == name).ok_or_else(|| {
+        let help = suggest(name, ModelKind::ALL.map(ModelKind::name));
         format!("unknown model `{name}`; {help}")
     })
 }

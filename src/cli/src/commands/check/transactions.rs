@@ -15,19 +15,19 @@ pub(super) fn check(name: &str, recorder: Recorder, options: &Options) -> Result
     let levels = requested_levels(options).map_err(flag_error)?;
     let strongest = levels[0];
 
-    let history = history_formats::first::transactions(recorder, &options.initial)?;
-    let report = check::transactions::judge(&history, strongest.implied_by, options.limits());
+    let history = history_formats::initial::finish_transactions(recorder, &options.initial)?;
+    let report = check::transactions::check_transactions(&history, strongest.implied_by, options.limits());
 
     // A level that isn't checked directly gets a verdict derived from the levels around it.
-    let derived_level = if strongest.is_judged() { None } else { Some(strongest) };
-    let mut notes = report::notes(&history, &report, !options.initial.is_empty());
+    let derived_level = if strongest.is_checked_directly() { None } else { Some(strongest) };
+    let mut notes = report::collect_notes(&history, &report, !options.initial.is_empty());
     if options.jobs.is_some() {
         notes.push("`--jobs` had no effect: transactions are checked on one thread.".to_owned());
     }
     let text = if options.json {
-        report::json(&history, &report, derived_level, &notes)? + "\n"
+        report::render_json(&history, &report, derived_level, &notes)? + "\n"
     } else {
-        report::words(name, &history, &report, derived_level, &notes)
+        report::render_text(name, &history, &report, derived_level, &notes)
     };
     Ok((text, exit_code_for(&report, &levels)))
 }
@@ -54,7 +54,7 @@ fn requested_levels(options: &Options) -> Result<Vec<NamedLevel>, String> {
         Some(Consistency::Model(level)) => Err(format!(
             "`--consistency {}` is for single operations; \
              choose strict-serializable, serializable, snapshot-isolation or read-committed",
-            level.word()
+            level.name()
         )),
     }
 }

@@ -10,7 +10,7 @@ mod tests;
 use std::path::PathBuf;
 use std::time::{Duration, Instant};
 
-use check::hunt::{Found, Mix, Outcome, Shape};
+use check::hunt::{FailingRun, FaultMix, HuntOutcome, ScheduleParams};
 use course::problem::suggest;
 use labs::Lab;
 use labs::attack::{DeclaredPromise, Target};
@@ -39,46 +39,49 @@ pub(super) fn run(options: &Options) -> Result<(), CliError> {
 fn run_attack(options: &Options) -> Result<(), CliError> {
     let (lab, lesson_text) = load_lab_with_lesson_text(&options.lab)?;
     validate_consistency(&lab, options)?;
-    let target = Target { run: lab.scenario.clone(), declared: DeclaredPromise::of(&lesson_text.attack) };
-    target.check().map_err(|error| CliError::in_lab(&lab, &error))?;
+    let target =
+        Target { scenario: lab.scenario.clone(), declared_promise: DeclaredPromise::decode(&lesson_text.attack) };
+    target.validate().map_err(|error| CliError::in_lab(&lab, &error))?;
 
-    let attack_settings = target.options(&target.default_plan());
+    let attack_settings = target.hunt_options(&target.default_plan());
     let mut settings = options.to_settings();
     settings.until = attack_settings.until;
-    settings.judge.lab = attack_settings.judge.lab;
+    settings.checker.lab = attack_settings.checker.lab;
     if options.kinds.is_empty() {
         settings.mix = attack_settings.mix;
     }
     print_checked_promises(&target, options);
 
     let started = Instant::now();
-    match check::hunt::as_it_stands(&target.own_run(), &settings).map_err(|error| CliError::in_lab(&lab, &error))? {
+    match check::hunt::check_and_shrink(&target.original_run(), &settings)
+        .map_err(|error| CliError::in_lab(&lab, &error))?
+    {
         Some(failure) => save_and_fail("The lab's own run", &failure, started.elapsed(), options),
         None => try_seeds(&lab, &settings, options),
     }
 }
 
-fn try_seeds(lab: &Lab, settings: &check::hunt::Options, options: &Options) -> Result<(), CliError> {
+fn try_seeds(lab: &Lab, settings: &check::hunt::HuntOptions, options: &Options) -> Result<(), CliError> {
     let mut progress = ProgressLine::start(options.seeds.count());
     let outcome = check::hunt::hunt(&lab.scenario, settings, |totals| progress.update(totals));
     let elapsed = progress.finish();
     match outcome.map_err(|error| CliError::in_lab(lab, &error))? {
-        Outcome::Clean(totals) => {
+        HuntOutcome::Clean(totals) => {
             report::print_totals("No promise was broken", &totals, elapsed);
             Ok(())
         }
-        Outcome::Found(failure) => save_and_fail(&format!("Seed {}", failure.seed), &failure, elapsed, options),
+        HuntOutcome::Found(failure) => save_and_fail(&format!("Seed {}", failure.seed), &failure, elapsed, options),
     }
 }
 
 /// Saves the shrunk run, describes it, and returns the error that the command ends with.
-fn save_and_fail(run_name: &str, failure: &Found, elapsed: Duration, options: &Options) -> Result<(), CliError> {
+fn save_and_fail(run_name: &str, failure: &FailingRun, elapsed: Duration, options: &Options) -> Result<(), CliError> {
     let path = options.out.clone().unwrap_or_else(|| PathBuf::from(format!("hunt-{}.toml", failure.seed)));
     std::fs::write(&path, report::to_lab_file(failure))
         .map_err(|error| CliError(format!("can't write {}: {error}", path.display())))?;
     report::print_failure(run_name, failure);
     output::println(format_args!("Written to {}", path.display()));
-    report::print_totals("Tried", &failure.tally, elapsed);
+    report::print_totals("Tried", &failure.stats, elapsed);
     Err(CliError(format!("a promise was broken; replay the run with `cutset run {}`", path.display())))
 }
 
@@ -96,13 +99,14 @@ fn validate_promise(lab: &Lab, options: &Options) -> Result<(), CliError> {
     let Some(name) = options.promise.as_deref() else { return Ok(()) };
     let consistency_promise = options.consistency_promise();
     let mut known: Vec<&str> =
-        check::hunt::judge::promises(&lab.scenario).map_err(|error| CliError::in_lab(lab, &error))?;
+        check::hunt::checker::promise_names(&lab.scenario).map_err(|error| CliError::in_lab(lab, &error))?;
     known.extend(consistency_promise.as_deref());
     if !known.contains(&name) {
         let help = suggest(name, known);
         return Err(CliError(format!("lab {} makes no promise `{name}`; {help}", lab.id)));
     }
-    let is_liveness = [check::hunt::judge::LEADS_AGAIN, check::hunt::judge::READS_AGAIN].contains(&name);
+    let is_liveness =
+        [check::hunt::checker::LEADER_AFTER_FAULTS, check::hunt::checker::READS_AFTER_FAULTS].contains(&name);
     if is_liveness && options.live.is_none() {
         return Err(CliError(format!("`{name}` is only checked with --live")));
     }
@@ -117,9 +121,10 @@ fn validate_consistency(lab: &Lab, options: &Options) -> Result<(), CliError> {
 }
 
 fn warn_about_ignored_options(scenario: &Scenario, options: &Options) {
-    let shape = Shape::of(scenario, options.faults, &Mix::default()).leaving(options.live, scenario.until);
+    let shape = ScheduleParams::new(scenario, options.faults, &FaultMix::default())
+        .with_recovery_time(options.live, scenario.until);
     for &kind in &options.kinds {
-        if !shape.has(kind) {
+        if !shape.supports(kind) {
             output::eprintln(format_args!("warning: the fault `{kind}` doesn't apply to this lab, so it is skipped"));
         }
     }

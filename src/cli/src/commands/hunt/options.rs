@@ -3,7 +3,7 @@
 use std::path::PathBuf;
 
 use check::history::Level;
-use check::hunt::{Judge, Kind, Mix};
+use check::hunt::{FaultKind, FaultMix, RunChecker};
 use course::problem::suggest;
 use sim::{Span, Time};
 
@@ -28,7 +28,7 @@ pub(crate) struct Options {
     pub(super) length: Span,
     /// The kinds of faults to inject, separated by commas
     #[arg(long, value_delimiter = ',', value_parser = parse_fault_kind)]
-    pub(super) kinds: Vec<Kind>,
+    pub(super) kinds: Vec<FaultKind>,
     /// Check only this promise, such as "Election safety"
     #[arg(long)]
     pub(super) promise: Option<String>,
@@ -48,13 +48,22 @@ pub(crate) struct Options {
 
 impl Options {
     /// Translates the flags into the settings of the search.
-    pub(super) fn to_settings(&self) -> check::hunt::Options {
-        check::hunt::Options {
+    pub(super) fn to_settings(&self) -> check::hunt::HuntOptions {
+        check::hunt::HuntOptions {
             seeds: self.seeds.into(),
-            faults: self.faults,
-            mix: if self.kinds.is_empty() { Mix::default() } else { Mix::of(self.kinds.iter().copied()) },
+            faults_max: self.faults,
+            mix: if self.kinds.is_empty() {
+                FaultMix::default()
+            } else {
+                FaultMix::from_kinds(self.kinds.iter().copied())
+            },
             until: Time(self.length.0),
-            judge: Judge { promise: self.promise.clone(), live: self.live, consistency: self.consistency, lab: None },
+            checker: RunChecker {
+                only_promise: self.promise.clone(),
+                recovery_time: self.live,
+                consistency: self.consistency,
+                lab: None,
+            },
             jobs: self.jobs.unwrap_or_else(default_job_count),
             ..Default::default()
         }
@@ -62,13 +71,13 @@ impl Options {
 
     /// Returns the name of the promise that `--consistency` adds.
     pub(super) fn consistency_promise(&self) -> Option<String> {
-        self.consistency.map(check::hunt::judge::history_promise)
+        self.consistency.map(check::hunt::checker::history_promise)
     }
 }
 
-fn parse_fault_kind(name: &str) -> Result<Kind, String> {
+fn parse_fault_kind(name: &str) -> Result<FaultKind, String> {
     name.parse().map_err(|_| {
-        let help = suggest(name, Kind::all().map(Kind::word));
+        let help = suggest(name, FaultKind::all().map(FaultKind::name));
         format!("unknown kind of fault `{name}`; {help}")
     })
 }
@@ -77,9 +86,9 @@ fn parse_fault_kind(name: &str) -> Result<Kind, String> {
 fn fault_kinds_help() -> String {
     let mut defaults = Vec::new();
     let mut opt_in_lines = String::new();
-    for kind in Kind::all() {
-        match kind.beyond() {
-            None => defaults.push(kind.word()),
+    for kind in FaultKind::all() {
+        match kind.opt_in_reason() {
+            None => defaults.push(kind.name()),
             Some(reason) => opt_in_lines += &format!("  {kind}: {reason}\n"),
         }
     }

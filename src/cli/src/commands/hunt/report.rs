@@ -3,8 +3,8 @@
 use std::io::{IsTerminal as _, stderr};
 use std::time::{Duration, Instant};
 
-use check::hunt::{Found, Tally};
-use labs::write::{Heading, lab_toml};
+use check::hunt::{FailingRun, HuntStats};
+use labs::toml_writer::{LabHeader, to_lab_toml};
 use model::words::count_with_noun;
 
 use crate::output;
@@ -15,64 +15,64 @@ const TERMINAL_UPDATE_INTERVAL: Duration = Duration::from_millis(200);
 const LOG_UPDATE_INTERVAL: Duration = Duration::from_secs(30);
 
 /// Describes the broken promise, before and after shrinking.
-pub(super) fn print_failure(run_name: &str, failure: &Found) {
+pub(super) fn print_failure(run_name: &str, failure: &FailingRun) {
     let original = &failure.broken;
     output::println(format_args!(
         "{run_name} breaks a promise at {}: {}: {}",
-        original.at, original.promise, original.facts
+        original.at, original.promise, original.description
     ));
     output::println(format_args!(
         "Shrinking kept {} of {} and took {}. The shrunk run fails at {}: {}",
         failure.shrunk.script.len(),
-        count_with_noun(failure.staged.script.len() as u64, "action"),
-        count_with_noun(failure.shrink_runs.into(), "run"),
+        count_with_noun(failure.original.script.len() as u64, "action"),
+        count_with_noun(failure.shrink_run_count.into(), "run"),
         failure.shrunk_broken.at,
-        failure.shrunk_broken.facts,
+        failure.shrunk_broken.description,
     ));
 }
 
 /// Prints how much was simulated, and mentions any runs that stopped early.
-pub(super) fn print_totals(label: &str, totals: &Tally, elapsed: Duration) {
+pub(super) fn print_totals(label: &str, totals: &HuntStats, elapsed: Duration) {
     output::println(format_args!("{label}: {}", format_totals(totals, elapsed)));
     if let Some(stopped) = &totals.stopped {
         output::println(format_args!(
             "{} hit a limit of the simulator and stopped early, starting with seed {}: {}",
-            count_with_noun(stopped.runs, "run"),
-            stopped.seed,
-            stopped.first,
+            count_with_noun(stopped.run_count, "run"),
+            stopped.first_seed,
+            stopped.first_stop,
         ));
     }
 }
 
-fn format_totals(totals: &Tally, elapsed: Duration) -> String {
+fn format_totals(totals: &HuntStats, elapsed: Duration) -> String {
     let per_second = |count: u64| u128::from(count) * 1_000 / elapsed.as_millis().max(1);
     let simulated_s = totals.simulated_us / 1_000_000;
     format!(
         "{}, {}, {} in {} s ({} seeds and {} simulated seconds per second)",
-        count_with_noun(totals.seeds, "seed"),
+        count_with_noun(totals.seed_count, "seed"),
         count_with_noun(simulated_s, "simulated second"),
-        count_with_noun(totals.events, "event"),
+        count_with_noun(totals.event_count, "event"),
         elapsed.as_secs(),
-        per_second(totals.seeds),
+        per_second(totals.seed_count),
         per_second(simulated_s),
     )
 }
 
 /// Returns the shrunk run as TOML that `cutset run` can replay.
-pub(super) fn to_lab_file(failure: &Found) -> String {
+pub(super) fn to_lab_file(failure: &FailingRun) -> String {
     let violation = &failure.shrunk_broken;
     let comment = format!(
         "Found by `cutset hunt` with seed {}.\n{} breaks at {}.",
         failure.seed, violation.promise, violation.at
     );
-    let heading = Heading {
+    let heading = LabHeader {
         id: &format!("hunt-{}", failure.seed),
         title: &violation.promise,
-        caption: &violation.facts,
+        caption: &violation.description,
         poster: violation.at.min(failure.shrunk.until),
-        remark: &comment,
+        comment: &comment,
     };
-    lab_toml(&failure.shrunk, &heading)
+    to_lab_toml(&failure.shrunk, &heading)
 }
 
 /// Shows progress on standard error: one line that updates in a terminal, or an occasional new line in a log.
@@ -89,13 +89,13 @@ impl ProgressLine {
         Self { seed_count, started: now, last_printed: now, is_terminal: stderr().is_terminal() }
     }
 
-    pub(super) fn update(&mut self, totals: &Tally) {
+    pub(super) fn update(&mut self, totals: &HuntStats) {
         let interval = if self.is_terminal { TERMINAL_UPDATE_INTERVAL } else { LOG_UPDATE_INTERVAL };
         if self.last_printed.elapsed() < interval {
             return;
         }
         self.last_printed = Instant::now();
-        let percent = totals.seeds * 100 / self.seed_count;
+        let percent = totals.seed_count * 100 / self.seed_count;
         let line = format!("{percent}%: {}", format_totals(totals, self.started.elapsed()));
         if self.is_terminal {
             output::eprint(format_args!("{CLEAR_LINE}{line}"));

@@ -1,4 +1,4 @@
-use check::hunt::Judge;
+use check::hunt::RunChecker;
 use sim::Span;
 use tempfile::TempDir;
 
@@ -57,7 +57,7 @@ fn a_failure_is_saved_as_a_lab_that_breaks_the_same_promise() {
     let dir = TempDir::new().unwrap();
     let error = run(&prepare_hunt(&dir, BUGGY_LAB)).unwrap_err().to_string();
     assert!(error.contains("`cutset run "), "{error}");
-    let verdict = Judge::default().judge(&load_result(&dir).scenario).unwrap();
+    let verdict = RunChecker::default().check(&load_result(&dir).scenario).unwrap();
     assert_eq!(verdict.broken.unwrap().promise, "Election safety");
 }
 

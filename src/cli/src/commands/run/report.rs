@@ -34,8 +34,8 @@ pub(super) struct ClaimResults {
 
 impl ClaimResults {
     pub(super) fn replay(loaded: &LoadedLab) -> Self {
-        let report = course::claims::replay_alone(&loaded.file, loaded.line, &loaded.lab, &loaded.claims);
-        Self { replayed_count: report.replayed, failed: report.failed }
+        let report = course::claims::replay_standalone_lab(&loaded.file, loaded.line, &loaded.lab, &loaded.claims);
+        Self { replayed_count: report.replayed_count, failed: report.failures }
     }
 }
 
@@ -49,7 +49,7 @@ impl fmt::Display for RunReport {
         if let Some(headline) = &self.headline {
             writeln!(f, "  {}", headline.text)?;
         }
-        for sentence in course::transcript::state(&self.view) {
+        for sentence in course::transcript::describe_state(&self.view) {
             writeln!(f, "  {sentence}")?;
         }
         for Figure { name, value, .. } in &self.figures {

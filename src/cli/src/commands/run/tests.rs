@@ -114,7 +114,7 @@ fn the_report_includes_reads_lock_waits_redeliveries_and_figures() {
 #[test]
 fn a_share_link_decodes_to_its_original_run() {
     let scenario = load_toml(LAB_TOML).unwrap().scenario;
-    let url = labs::link::to("https://example.org/", "alone", &scenario, Time(700_000));
+    let url = labs::share_link::build("https://example.org/", "alone", &scenario, Time(700_000));
     let lab = load_lab_from_link(&format!("{url}).")).unwrap().unwrap();
     assert_eq!((lab.id.as_str(), lab.poster, lab.scenario), ("alone", Time(700_000), scenario));
     let error = load_lab_from_link("https://example.org/#lab=alone&run=AgEF").unwrap_err().to_string();

@@ -7,7 +7,7 @@ use axum::extract::Extension;
 use axum::http::header::CONTENT_TYPE;
 use axum::routing::get;
 
-use crate::own_course::preview::{SharedStatus, Status};
+use crate::commands::own_course::preview::{SharedStatus, Status};
 use crate::server::peer::Peer;
 use crate::server::{BasePath, Room};
 

@@ -7,13 +7,13 @@ use axum::Router;
 use tower_http::services::fs::TokioBackend;
 
 use super::Options;
-use crate::error::CliError;
 #[cfg(feature = "finish")]
-use crate::own_course::preview::Preview;
+use crate::commands::own_course::preview::Preview;
+use crate::error::CliError;
 use crate::server::{BasePath, Room, site};
 use crate::stock;
-use crate::stock::embedded::Embedded;
-use crate::stock::installed::InstalledCourse;
+use crate::stock::embedded::EmbeddedFiles;
+use crate::stock::installed::InstalledSite;
 
 /// The folder that `cargo xtask build` writes in a checkout.
 const DIST_DIR: &str = "dist";
@@ -21,7 +21,7 @@ const STOCK_NAME: &str = "the course";
 
 pub(super) enum SiteSource {
     /// The stock site inside a packaged program.
-    Embedded(Embedded),
+    Embedded(EmbeddedFiles),
     /// A built site on disk.
     Folder(PathBuf),
     /// A course that is rebuilt in a temporary folder whenever its files change.
@@ -40,7 +40,7 @@ impl SiteSource {
         }
         if !dir.join("index.html").is_file() {
             let mut message = format!("{name} is neither a built site nor a course");
-            if let Err(help) = stock::check_is_course(dir) {
+            if let Err(help) = stock::require_course(dir) {
                 message += &format!(": {help}");
             }
             return Err(CliError(message));
@@ -49,25 +49,25 @@ impl SiteSource {
     }
 
     fn find_stock_site(options: &Options) -> Result<(Self, String), CliError> {
-        if let Some(files) = Embedded::site() {
+        if let Some(files) = EmbeddedFiles::site() {
             return Ok((Self::Embedded(files), STOCK_NAME.into()));
         }
         if Path::new(DIST_DIR).join("index.html").is_file() {
             return Ok((Self::Folder(DIST_DIR.into()), DIST_DIR.into()));
         }
-        let installed = InstalledCourse::here();
+        let installed = InstalledSite::locate();
         if options.build {
             installed.build_if_missing()?;
         }
-        let dir = installed.site().ok_or_else(|| installed.missing())?;
+        let dir = installed.built_dir().ok_or_else(|| installed.not_built_error())?;
         Ok((Self::Folder(dir.to_owned()), STOCK_NAME.into()))
     }
 
     #[cfg(feature = "finish")]
     fn start_preview(dir: &Path, options: &Options) -> Result<Self, CliError> {
         // Every course takes its code and fonts from the stock site.
-        if options.build && Embedded::site().is_none() {
-            InstalledCourse::here().build_if_missing()?;
+        if options.build && EmbeddedFiles::site().is_none() {
+            InstalledSite::locate().build_if_missing()?;
         }
         let url = format!("http://127.0.0.1:{}{}", options.port, options.base).parse().map_err(CliError)?;
         Ok(Self::Preview(Preview::start(dir, url)?))
@@ -91,7 +91,7 @@ impl SiteSource {
             #[cfg(feature = "finish")]
             Self::Preview(preview) => {
                 let status_route = super::preview_status::router(base, preview.status(), room.cloned());
-                site::router(&preview.site(), TokioBackend, base, room_routes.merge(status_route))
+                site::router(&preview.site_folder(), TokioBackend, base, room_routes.merge(status_route))
             }
         }
     }

@@ -21,7 +21,7 @@ pub(super) enum RoomError {
     QuestionClosed,
     BodyTooLarge { bytes_max: usize },
     NotJson,
-    InvalidRun(labs::BadCode),
+    InvalidRun(labs::DecodeError),
     TooManyChallenges,
     RateLimited { retry_after: Duration },
     NoRandomness,

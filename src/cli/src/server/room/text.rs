@@ -3,7 +3,7 @@
 use model::scenario::Scheduled;
 use model::words::{Names, count_with_noun, describe_action};
 use registry::Scenario;
-use sim::By;
+use sim::Initiator;
 
 /// Any further actions are only counted.
 const DESCRIBED_ACTIONS_MAX: usize = 3;
@@ -18,7 +18,7 @@ pub(super) fn summarize_actions(scenario: &Scenario) -> String {
         format!("{} ms, {description}", scheduled.at.0 / 1_000)
     };
 
-    let actions: Vec<_> = scenario.script.iter().filter(|scheduled| scheduled.by == By::Reader).collect();
+    let actions: Vec<_> = scenario.script.iter().filter(|scheduled| scheduled.by == Initiator::Reader).collect();
     let (described, omitted) = actions.split_at(actions.len().min(DESCRIBED_ACTIONS_MAX));
     let Some((first, later)) = described.split_first() else { return "No actions were added to this run.".to_owned() };
     let mut clauses: Vec<_> = later.iter().map(|action| format!("at {}", describe(action))).collect();

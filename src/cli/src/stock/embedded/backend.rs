@@ -11,9 +11,9 @@ use std::time::{Duration, SystemTime};
 use tokio::io::{AsyncRead, AsyncSeek, ReadBuf};
 use tower_http::services::fs::{Backend, File, Metadata};
 
-use super::{Embedded, Entry};
+use super::{EmbeddedFiles, Entry};
 
-impl Backend for Embedded {
+impl Backend for EmbeddedFiles {
     type File = OpenFile;
     type Metadata = FileMetadata;
     type OpenFuture = Ready<io::Result<OpenFile>>;
@@ -44,7 +44,7 @@ enum Node {
     Dir,
 }
 
-impl Embedded {
+impl EmbeddedFiles {
     fn resolve(&self, path: &Path) -> io::Result<Node> {
         let path = to_entry_path(path);
         if let Some(entry) = self.entry(&path) {
@@ -149,7 +149,7 @@ mod tests {
             Entry { path: "index.html", storage: Storage::Gzip(gzip(b"home").leak()), len: 4 },
             Entry { path: "lesson/index.html", storage: Storage::Gzip(gzip(b"a lesson").leak()), len: 8 },
         ];
-        let site = Embedded { entries: entries.leak(), modified_s: 1_700_000_000 };
+        let site = EmbeddedFiles { entries: entries.leak(), modified_s: 1_700_000_000 };
         assert!(
             site.has_file("icon.png")
                 && site.has_file("index.html")

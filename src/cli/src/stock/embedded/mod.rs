@@ -17,7 +17,7 @@ use flate2::write::GzEncoder;
 
 /// A tree of files inside the program.
 #[derive(Clone, Copy, Debug)]
-pub(crate) struct Embedded {
+pub(crate) struct EmbeddedFiles {
     /// Sorted by path.
     entries: &'static [Entry],
     /// The modification time of the newest file, in seconds since the Unix epoch.
@@ -27,7 +27,7 @@ pub(crate) struct Embedded {
 // `build.rs` generates the statics `SITE` and `SOURCES`. Both are empty without the feature `embed`.
 include!(concat!(env!("OUT_DIR"), "/site.rs"));
 
-impl Embedded {
+impl EmbeddedFiles {
     /// Returns the built stock site, if it is embedded.
     pub(crate) fn site() -> Option<Self> {
         (!SITE.entries.is_empty()).then_some(SITE)

@@ -1,7 +1,7 @@
 //! A lab's challenge.
 
 use check::Predicate;
-use check::hunt::Kind;
+use check::hunt::FaultKind;
 use serde::{Deserialize, Deserializer, de};
 use toml::Spanned;
 
@@ -56,7 +56,7 @@ fn default_seeds() -> Spanned<u32> {
 
 /// A kind of fault, as on the command line of `cutset hunt`.
 #[derive(Clone, Copy, Debug)]
-pub(crate) struct FaultKindText(pub(crate) Kind);
+pub(crate) struct FaultKindText(pub(crate) FaultKind);
 
 impl<'de> Deserialize<'de> for FaultKindText {
     fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {

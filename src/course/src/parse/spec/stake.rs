@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use labs::{Drawing, Thing};
+use labs::{Drawing, ItemIcon};
 use model::op::OpKind;
 use serde::Deserialize;
 use toml::Spanned;
@@ -46,7 +46,7 @@ pub(crate) struct TallySpec {
 #[serde(deny_unknown_fields)]
 pub(crate) struct ShelfSpec {
     pub(crate) key: Spanned<String>,
-    pub(crate) thing: Thing,
+    pub(crate) thing: ItemIcon,
     pub(crate) things: String,
     #[serde(default)]
     pub(crate) sides: BTreeMap<String, Vec<Spanned<String>>>,

@@ -1,6 +1,6 @@
 //! `lab` and `history` blocks. The first pass has built them; this adds their anchors, and texts that may refer to others.
 
-use labs::{SAID_MAX, Said};
+use labs::{LessonSentence, SENTENCE_CHARS_MAX};
 
 use super::context::PageContext;
 use super::control_row;
@@ -10,7 +10,7 @@ use crate::resolve::lab::scope::LabScope;
 use crate::resolve::links::AnchorKind;
 use crate::resolve::plain_text::{plain_text_with_values, visible_length};
 use crate::snippet::Snippet;
-use crate::types::{BoardBlock, LabBlock};
+use crate::types::{HistoryBlock, LabBlock};
 
 pub(crate) fn finish_lab(parsed: &ParsedLab<'_>, context: &mut PageContext<'_, '_>) -> Option<LabBlock> {
     let spec = &parsed.spec;
@@ -20,20 +20,20 @@ pub(crate) fn finish_lab(parsed: &ParsedLab<'_>, context: &mut PageContext<'_, '
 
     block.point = context.render_optional(spec.point.as_ref(), toml);
     block.leaves_out = context.render_optional(spec.leaves_out.as_ref(), toml);
-    block.row = control_row::render(&spec.row, toml, &block, context.linker);
+    block.control_row = control_row::render(&spec.row, toml, &block, context.linker);
 
     check_sentence_order(&spec.says, toml);
     let scope = LabScope::new(&block.lab.scenario);
     for sentence in &spec.says {
-        block.lesson_text.says.push(resolve_sentence(sentence, toml, &scope, context));
+        block.lesson_text.sentences.push(resolve_sentence(sentence, toml, &scope, context));
         block.sentence_lines.push(toml.at(&sentence.text).line);
     }
     Some(block)
 }
 
-pub(crate) fn finish_history(toml: Snippet<'_>, context: &mut PageContext<'_, '_>) -> Option<BoardBlock> {
+pub(crate) fn finish_history(toml: Snippet<'_>, context: &mut PageContext<'_, '_>) -> Option<HistoryBlock> {
     let block = context.figures.histories.iter().find(|block| block.line == toml.at_opening_fence().line)?;
-    context.add_anchor(&block.board.id, toml, AnchorKind::OtherBlock);
+    context.add_anchor(&block.exercise.id, toml, AnchorKind::OtherBlock);
     Some(block.clone())
 }
 
@@ -53,7 +53,7 @@ fn resolve_sentence(
     toml: Snippet<'_>,
     scope: &LabScope,
     context: &mut PageContext<'_, '_>,
-) -> Said {
+) -> LessonSentence {
     let at = scope.resolve_time(&spec.at, toml, "this sentence");
     if spec.why.is_empty() && !spec.because.is_empty() {
         toml.at(&spec.at).error("`because` needs an event to explain", "name the sentence's event in `why`");
@@ -63,9 +63,15 @@ fn resolve_sentence(
     let text = context.values.fill(&plain_text_with_values(markdown), markdown.location);
     // A sentence has to be short enough to read while the lab is playing.
     let length = visible_length(&text);
-    if length > SAID_MAX {
-        let help = format!("shorten it to {SAID_MAX}, or split it into two sentences");
+    if length > SENTENCE_CHARS_MAX {
+        let help = format!("shorten it to {SENTENCE_CHARS_MAX}, or split it into two sentences");
         markdown.location.error(format!("this sentence has {length} characters"), help);
     }
-    Said { at, text, why: spec.why.clone(), why_at: spec.why_at.map(|time| time.0), because: spec.because.clone() }
+    LessonSentence {
+        at,
+        text,
+        why: spec.why.clone(),
+        why_at: spec.why_at.map(|time| time.0),
+        because: spec.because.clone(),
+    }
 }

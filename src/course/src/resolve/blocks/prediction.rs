@@ -12,12 +12,12 @@ use crate::resolve::lab::claims;
 use crate::resolve::lab::scope::LabScope;
 use crate::resolve::links::AnchorKind;
 use crate::snippet::Snippet;
-use crate::types::{AttackClaim, Predict};
+use crate::types::{AttackClaim, Prediction};
 
 /// The letters by which `answer` and `order` refer to the choices.
 const LETTERS: [&str; 5] = ["a", "b", "c", "d", "e"];
 
-pub(crate) fn resolve(spec: &PredictionSpec, toml: Snippet<'_>, context: &mut PageContext<'_, '_>) -> Predict {
+pub(crate) fn resolve(spec: &PredictionSpec, toml: Snippet<'_>, context: &mut PageContext<'_, '_>) -> Prediction {
     check_id(toml.field(&spec.id));
     context.add_anchor(spec.id.get_ref(), toml, AnchorKind::OtherBlock);
 
@@ -34,16 +34,16 @@ pub(crate) fn resolve(spec: &PredictionSpec, toml: Snippet<'_>, context: &mut Pa
 
     let letters = &LETTERS[..choice_count.min(LETTERS.len())];
     let evidence = resolve_evidence(spec, toml, context.figures).unwrap_or_default();
-    Predict {
+    Prediction {
         id: spec.id.get_ref().clone(),
         question: context.render(toml.field(&spec.question)),
         choices: spec.choices.iter().map(|choice| context.render(toml.field(choice))).collect(),
         order: resolve_order(spec, toml, letters),
         answer: resolve_answer(spec, toml, letters).unwrap_or_default(),
-        plate: evidence.figure_id,
+        figure_id: evidence.figure_id,
         at: evidence.at,
         attack: evidence.attack.map(Box::new),
-        because: context.render(toml.field(&spec.because)),
+        explanation: context.render(toml.field(&spec.because)),
         claims: evidence.claims,
         line: toml.at_opening_fence().line,
     }
@@ -109,7 +109,7 @@ fn resolve_evidence(spec: &PredictionSpec, toml: Snippet<'_>, figures: &Figures)
                 toml.at_opening_fence().error("a question about a history has no claims", help);
             }
             let block = figures.look_up_history(toml.field(id))?;
-            Some(Evidence { figure_id: block.board.id.clone(), ..Evidence::default() })
+            Some(Evidence { figure_id: block.exercise.id.clone(), ..Evidence::default() })
         }
         _ => {
             let message = "a question is answered by a lab at a moment, or by a history";

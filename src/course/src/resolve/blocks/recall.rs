@@ -10,7 +10,7 @@ pub(crate) fn resolve(spec: &RecallSpec, toml: Snippet<'_>, context: &mut PageCo
     Recall {
         question: context.render(toml.field(&spec.question)),
         answer: context.render(toml.field(&spec.answer)),
-        from: spec.from.get_ref().clone(),
+        lesson: spec.from.get_ref().clone(),
         line: toml.at_opening_fence().line,
     }
 }

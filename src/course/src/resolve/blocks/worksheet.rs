@@ -62,7 +62,7 @@ fn resolve_question(spec: &QuestionSpec, toml: Snippet<'_>, linker: &mut Linker<
         choice_ids.insert(toml.field(id));
         choices.push((id.get_ref().clone(), render_inline(toml.field(text), linker)));
     }
-    Question { id: spec.id.get_ref().clone(), ask: render_inline(toml.field(&spec.ask), linker), choices }
+    Question { id: spec.id.get_ref().clone(), text: render_inline(toml.field(&spec.ask), linker), choices }
 }
 
 fn resolve_decision(
@@ -84,7 +84,7 @@ fn resolve_decision(
     conditions.sort();
     Decision {
         title: render_inline(toml.field(&spec.title), linker),
-        when: conditions,
+        conditions,
         text: render_inline(toml.field(&spec.text), linker),
     }
 }
@@ -98,7 +98,7 @@ fn check_coverage(worksheet: &Worksheet, topic: &Topic, locations: &[Location<'_
         }
     }
     if let Some((last, location)) = topic.decisions.last().zip(locations.last())
-        && !last.when.is_empty()
+        && !last.conditions.is_empty()
     {
         location.error("some answers may lead to no decision", "remove `when` from the last decision of a topic");
     }

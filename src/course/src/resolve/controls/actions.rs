@@ -3,7 +3,7 @@
 //! Several buttons form a switch if each performs a single action with a lasting effect. The run's state then decides
 //! which of them are pressed.
 
-use labs::{SAID_MAX, code};
+use labs::SENTENCE_CHARS_MAX;
 use model::{Op, active_action};
 use registry::Scenario;
 use sim::{Action, Target, Targets};
@@ -59,7 +59,7 @@ fn resolve_press(steps: &[Step], scenario: &Scenario, location: Location<'_>) ->
             Step::Action(spec) => {
                 let action = resolve_action(spec, location, &scope)?;
                 press.first_action.get_or_insert_with(|| action.clone());
-                code::encode_act(&action)
+                labs::encode_action(&action)
             }
             Step::Set { key, value } => {
                 settings::apply(&mut scenario.clone(), key, value, location)?;
@@ -102,8 +102,9 @@ fn outcome_attribute(control: &Control<'_>, buttons: &[Vec<Step>]) -> Option<Str
         return control.reject_outcome();
     }
     let length = visible_length(&control.outcome);
-    if length > SAID_MAX {
-        return control.fail(format!("this outcome has {length} characters"), format!("shorten it to {SAID_MAX}"));
+    if length > SENTENCE_CHARS_MAX {
+        return control
+            .fail(format!("this outcome has {length} characters"), format!("shorten it to {SENTENCE_CHARS_MAX}"));
     }
     Some(format!(r#" data-outcome="{}""#, escape_outcome(&control.outcome)))
 }

@@ -9,7 +9,7 @@ use super::figures::Figures;
 use super::{attack, history};
 use crate::parse::control::ControlKind;
 use crate::problem::Namespace;
-use crate::types::{AttackClaim, BoardBlock, LabBlock};
+use crate::types::{AttackClaim, HistoryBlock, LabBlock};
 pub(super) use control::Control;
 use control::{button, wrap};
 
@@ -24,7 +24,7 @@ pub(super) fn render_in_prose(
     attacks: &mut Vec<AttackClaim>,
 ) -> Option<String> {
     let id = control.take_first_argument();
-    if let Some(block) = figures.histories.iter().find(|block| block.board.id == id.text) {
+    if let Some(block) = figures.histories.iter().find(|block| block.exercise.id == id.text) {
         return render_for_history(&control, block);
     }
     let block = figures.look_up_lab(id)?;
@@ -32,7 +32,7 @@ pub(super) fn render_in_prose(
         return render_for_lab(&control, block);
     }
     let attack = attack::resolve(control.arguments, block)?;
-    let button = button("attack", &labs::attack::to_text(&attack.preset), "", &control.label);
+    let button = button("attack", &labs::attack::encode_message(&attack.preset), "", &control.label);
     attacks.push(attack);
     Some(wrap(id.text, "", &button))
 }
@@ -57,11 +57,11 @@ fn render_open(control: &Control<'_>, lab_id: &str) -> Option<String> {
     Some(wrap(lab_id, "", &button))
 }
 
-fn render_for_history(control: &Control<'_>, block: &BoardBlock) -> Option<String> {
-    let id = &block.board.id;
+fn render_for_history(control: &Control<'_>, block: &HistoryBlock) -> Option<String> {
+    let id = &block.exercise.id;
     if control.kind != ControlKind::Set {
         return control.fail(format!("`{id}` is a history, and has no run"), format!("write <set:{id} 2 = read x 1>"));
     }
-    let edited = history::apply_edits(&block.board, control.arguments)?;
-    Some(wrap(id, "", &button("board-set", &labs::board::encode(&edited), "", &control.label)))
+    let edited = history::apply_edits(&block.exercise, control.arguments)?;
+    Some(wrap(id, "", &button("board-set", &labs::history_exercise::encode(&edited), "", &control.label)))
 }

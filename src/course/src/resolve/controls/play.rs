@@ -1,6 +1,6 @@
 //! `play:` controls. `2s` plays from that moment, `2s..5s` also stops at the second one, and `step` advances one step.
 
-use labs::{Lab, pace};
+use labs::{Lab, slowdown_to_fit};
 use sim::{Span, Time};
 
 use super::control::{Control, button, wrap};
@@ -31,7 +31,7 @@ pub(super) fn render(control: &Control<'_>, lab: &Lab) -> Option<String> {
         Some(end) if end <= start => return control.fail(format!("{end} is not after {start}"), "swap them"),
         Some(end) => {
             // A long interval plays faster, so that it takes at most twenty seconds.
-            let slowdown = lab.slowed.min(pace(end.since(start)));
+            let slowdown = lab.slowdown.min(slowdown_to_fit(end.since(start)));
             format!(r#" data-until="{}" data-slowed="{slowdown}""#, end.0)
         }
         None => String::new(),

@@ -3,7 +3,7 @@
 use model::Op;
 use model::op::{Admin, AdminKind};
 use model::scenario::Scheduled;
-use sim::{Action, By, Change, ClockChange, MsgId, Pick, ProcessId, Target};
+use sim::{Action, ClockChange, Initiator, LinkOverride, MessageSelector, MsgId, ProcessId, Target};
 use toml::Spanned;
 
 use super::scope::LabScope;
@@ -17,7 +17,7 @@ use crate::snippet::Snippet;
 /// Returns the valid actions sorted by time, and the location of each.
 pub(crate) fn resolve_script<'a>(
     specs: &[TimedActionSpec],
-    default_actor: By,
+    default_actor: Initiator,
     toml: Snippet<'a>,
     scope: &LabScope,
 ) -> (Vec<Scheduled>, Vec<Location<'a>>) {
@@ -26,8 +26,8 @@ pub(crate) fn resolve_script<'a>(
         let at = scope.resolve_time(&spec.time, toml, "this action");
         let actor = match spec.by.as_ref().map(Spanned::get_ref) {
             None => default_actor,
-            Some(ActorSpec::Lesson) => By::Lesson,
-            Some(ActorSpec::Reader) => By::Reader,
+            Some(ActorSpec::Lesson) => Initiator::Lesson,
+            Some(ActorSpec::Reader) => Initiator::Reader,
         };
         let location = toml.at(&spec.action);
         if let Some(action) = resolve_action(spec.action.get_ref(), location, scope) {
@@ -54,11 +54,13 @@ impl ActionResolver<'_> {
             ActionSpec::Partition(sides) => Action::Partition { groups: self.sides(&sides)? },
             ActionSpec::PartitionOneWay(sides) => Action::PartitionOneWay { groups: self.sides(&sides)? },
             ActionSpec::Isolate(name) => Action::Isolate(self.target(&name)?),
-            ActionSpec::Cut(ends) => self.link(&ends).map(|(from, to)| Action::Cut { from, to, both: true })?,
-            ActionSpec::CutOneWay(ends) => self.link(&ends).map(|(from, to)| Action::Cut { from, to, both: false })?,
-            ActionSpec::Heal(ends) => self.link(&ends).map(|(from, to)| Action::Heal { from, to, both: true })?,
+            ActionSpec::Cut(ends) => self.link(&ends).map(|(from, to)| Action::Cut { from, to, both_ways: true })?,
+            ActionSpec::CutOneWay(ends) => {
+                self.link(&ends).map(|(from, to)| Action::Cut { from, to, both_ways: false })?
+            }
+            ActionSpec::Heal(ends) => self.link(&ends).map(|(from, to)| Action::Heal { from, to, both_ways: true })?,
             ActionSpec::HealOneWay(ends) => {
-                self.link(&ends).map(|(from, to)| Action::Heal { from, to, both: false })?
+                self.link(&ends).map(|(from, to)| Action::Heal { from, to, both_ways: false })?
             }
             ActionSpec::HealAll(true) => Action::HealAll,
             ActionSpec::HealAll(false) => {
@@ -67,30 +69,32 @@ impl ActionResolver<'_> {
             ActionSpec::Shape(shape) => self.shape(shape)?,
             ActionSpec::Unshape(links) => {
                 let (from, to) = self.optional_ends(links.from, links.to)?;
-                Action::Shape { from, to, both: links.both, change: None }
+                Action::Shape { from, to, both_ways: links.both, change: None }
             }
 
             // Messages.
             ActionSpec::DropMessage(message) => Action::DropMessage(self.message(message)?),
             ActionSpec::DuplicateMessage(message) => Action::DuplicateMessage(self.message(message)?),
             ActionSpec::DelayMessage(DelaySpec { id, kind, from, to, nth, by }) => {
-                Action::DelayMessage { pick: self.message(MessageSpec { id, kind, from, to, nth })?, by: by.0 }
+                Action::DelayMessage { selector: self.message(MessageSpec { id, kind, from, to, nth })?, delay: by.0 }
             }
 
             // Machines.
             ActionSpec::Crash(name) => Action::Crash(self.target(&name)?),
-            ActionSpec::CrashTorn(crash) => Action::CrashTorn { who: self.target(&crash.node)?, kept: crash.kept },
+            ActionSpec::CrashTorn(crash) => {
+                Action::CrashTorn { target: self.target(&crash.node)?, kept_writes: crash.kept }
+            }
             ActionSpec::Restart(name) => Action::Restart(self.target(&name)?),
             ActionSpec::Wipe(name) => Action::Wipe(self.target(&name)?),
-            ActionSpec::FsyncLies(name) => Action::SetFsync { who: self.target(&name)?, lies: true },
-            ActionSpec::FsyncWorks(name) => Action::SetFsync { who: self.target(&name)?, lies: false },
+            ActionSpec::FsyncLies(name) => Action::SetFsync { target: self.target(&name)?, is_lying: true },
+            ActionSpec::FsyncWorks(name) => Action::SetFsync { target: self.target(&name)?, is_lying: false },
             ActionSpec::Pause(name) => Action::Pause(self.target(&name)?),
             ActionSpec::Resume(name) => Action::Resume(self.target(&name)?),
-            ActionSpec::Slow(slow) => Action::Slow { who: self.target(&slow.node)?, times: slow.times },
+            ActionSpec::Slow(slow) => Action::Slow { target: self.target(&slow.node)?, ms_per_input: slow.times },
             ActionSpec::Clock(clock) => {
-                Action::SetClock { who: self.target(&clock.node)?, change: self.clock_change(&clock)? }
+                Action::SetClock { target: self.target(&clock.node)?, change: self.clock_change(&clock)? }
             }
-            ActionSpec::Expire(expire) => Action::Expire { who: self.target(&expire.node)?, timer: expire.timer },
+            ActionSpec::Expire(expire) => Action::Expire { target: self.target(&expire.node)?, timer: expire.timer },
 
             // Client requests.
             ActionSpec::Write(WriteSpec { client, key, value }) => self.request(&client, Op::Put { key, value })?,
@@ -143,29 +147,31 @@ impl ActionResolver<'_> {
     }
 
     fn shape(&self, spec: ShapeSpec) -> Option<Action<Op>> {
-        let change = Change {
+        let change = LinkOverride {
             latency: spec.latency.map(|latency| latency.0),
             loss: spec.loss.map(|share| share.0),
             duplication: spec.duplication.map(|share| share.0),
             reordering: spec.reordering.map(|share| share.0),
         };
-        if change == Change::default() {
+        if change == LinkOverride::default() {
             let help = "give `latency`, `loss`, `duplication` or `reordering`, or write `unshape`";
             return self.location.fail("this shape changes nothing", help);
         }
         let (from, to) = self.optional_ends(spec.from, spec.to)?;
-        Some(Action::Shape { from, to, both: spec.both, change: Some(change) })
+        Some(Action::Shape { from, to, both_ways: spec.both, change: Some(change) })
     }
 
-    fn message(&self, spec: MessageSpec) -> Option<Pick> {
+    fn message(&self, spec: MessageSpec) -> Option<MessageSelector> {
         match spec {
-            MessageSpec { id: Some(id), kind: None, from: None, to: None, nth: None } => Some(Pick::Id(MsgId(id))),
+            MessageSpec { id: Some(id), kind: None, from: None, to: None, nth: None } => {
+                Some(MessageSelector::Id(MsgId(id)))
+            }
             MessageSpec { id: Some(_), .. } => {
                 self.location.fail("`id` already identifies the message", "remove either `id` or the other keys")
             }
             MessageSpec { id: None, kind, from, to, nth } => {
                 let (from, to) = self.optional_ends(from, to)?;
-                Some(Pick::Fitting { kind, from, to, nth: nth.unwrap_or(0) })
+                Some(MessageSelector::Matching { kind, from, to, index: nth.unwrap_or(0) })
             }
         }
     }

@@ -39,7 +39,7 @@ pub(super) fn build_lab(parsed: &ParsedLab<'_>) -> Option<LabBlock> {
         size: spec.size,
         panels: spec.panels.clone(),
         controls: spec.controls.clone(),
-        slowed: *spec.slowed.get_ref(),
+        slowdown: *spec.slowed.get_ref(),
         challenge,
     };
 
@@ -57,13 +57,13 @@ pub(super) fn build_lab(parsed: &ParsedLab<'_>) -> Option<LabBlock> {
         by_luck: spec.challenge.as_ref().is_some_and(|challenge| challenge.by_luck),
         solution_why: spec.challenge.as_ref().and_then(challenge::resolve_solution_why),
         line: toml.at_opening_fence().line,
-        asked_from: None,
+        question_start: None,
         point: String::new(),
         leaves_out: String::new(),
         sentence_lines: Vec::new(),
-        row: String::new(),
-        prevented: None,
-        linked: BTreeSet::new(),
+        control_row: String::new(),
+        prevention: None,
+        linked_moments: BTreeSet::new(),
     })
 }
 

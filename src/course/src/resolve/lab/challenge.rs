@@ -2,7 +2,7 @@
 
 use check::Goal;
 use labs::{Challenge, Lab, NamedGoal};
-use sim::By;
+use sim::Initiator;
 
 use super::actions::resolve_script;
 use super::claims::RunNames;
@@ -24,8 +24,8 @@ pub(super) fn resolve(spec: &ChallengeSpec, toml: Snippet<'_>, scope: &LabScope)
         toml.at(actor).error("a solution's actions are always the reader's", "remove `by`");
     }
 
-    let (solution, _) = resolve_script(&spec.solution, By::Reader, toml, scope);
-    let fault_count = solution.iter().filter(|step| step.action.does_harm()).count();
+    let (solution, _) = resolve_script(&spec.solution, Initiator::Reader, toml, scope);
+    let fault_count = solution.iter().filter(|step| step.action.is_fault()).count();
     if fault_count > spec.fault_budget as usize {
         let message = format!("the fault budget is {}, but the solution needs {fault_count}", spec.fault_budget);
         location.error(message, "raise `fault_budget` or find a cheaper solution");
@@ -51,7 +51,7 @@ pub(super) fn check_solution(spec: &ChallengeSpec, toml: Snippet<'_>, lab: &Lab)
     let location = toml.at_key("challenge.solution");
     settings::check_live_writes(&lab.scenario, challenge.solution.iter().map(|step| (step, location)));
 
-    let Some(solved) = lab.solved() else { return };
+    let Some(solved) = lab.solved_scenario() else { return };
     if let Err(error) = solved.validate() {
         location.error(format!("the solution can't be run: {error}"), "");
         return;

@@ -4,7 +4,7 @@ use core::cell::OnceCell;
 use std::collections::BTreeSet;
 
 use check::Predicate;
-use check::predicate::Name;
+use check::predicate::ReferencedName;
 use labs::Claim;
 use registry::Scenario;
 
@@ -23,7 +23,7 @@ pub(crate) fn resolve(specs: &[ClaimSpec], toml: Snippet<'_>, scope: &LabScope) 
         let at = scope.resolve_time(&spec.at, toml, "this claim");
         let location = toml.at(&spec.that);
         scope.check_processes(spec.that.get_ref(), location);
-        claims.push(Claim { at, that: spec.that.get_ref().clone(), by_luck: spec.by_luck, line: location.line });
+        claims.push(Claim { at, predicate: spec.that.get_ref().clone(), by_luck: spec.by_luck, line: location.line });
     }
     claims
 }
@@ -51,13 +51,15 @@ impl<'a> RunNames<'a> {
 
     /// Checks all names except those of processes, which [`LabScope::check_processes`] covers.
     pub(super) fn check_predicate(&self, predicate: &Predicate, location: Location<'_>) {
-        for name in predicate.names() {
+        for name in predicate.referenced_names() {
             match name {
-                Name::Node(_) | Name::Client(_) => continue,
-                Name::Promise(name) => Snippet::new(name, location).look_up(Namespace::Promise, self.promises()),
-                Name::Row(name) => Snippet::new(name, location).look_up(Namespace::InspectorRow, self.rows()),
-                Name::Figure(name) => Snippet::new(name, location).look_up(Namespace::Figure, self.figures()),
-                Name::Key(name) => Snippet::new(name, location).look_up(Namespace::Key, self.keys()),
+                ReferencedName::Node(_) | ReferencedName::Client(_) => continue,
+                ReferencedName::Promise(name) => {
+                    Snippet::new(name, location).look_up(Namespace::Promise, self.promises())
+                }
+                ReferencedName::Row(name) => Snippet::new(name, location).look_up(Namespace::InspectorRow, self.rows()),
+                ReferencedName::Figure(name) => Snippet::new(name, location).look_up(Namespace::Figure, self.figures()),
+                ReferencedName::Key(name) => Snippet::new(name, location).look_up(Namespace::Key, self.keys()),
             };
         }
     }

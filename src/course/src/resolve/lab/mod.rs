@@ -23,7 +23,7 @@ pub(crate) fn resolve(parsed: &ParsedLab<'_>) -> Option<LabBlock> {
     let mut block = build::build_lab(parsed)?;
     // `[challenge.prevented]` builds the lab a second time, which would repeat its errors.
     if checkpoint.is_clean() {
-        block.prevented = prevention::resolve(parsed, &block.lab.scenario);
+        block.prevention = prevention::resolve(parsed, &block.lab.scenario);
     }
     Some(block)
 }

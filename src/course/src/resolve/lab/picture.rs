@@ -30,7 +30,7 @@ pub(super) fn apply_defaults(stake: &mut Stake, scenario: &Scenario) {
     }
     let wants_only_figures = stake.picture.is_none() && stake.holdings == Some(Holdings::Figures);
     if wants_only_figures || stake.picture == Some(Drawing::Cards) {
-        stake.picture = scenario.start().ok().and_then(|run| Drawing::scene_of(&run));
+        stake.picture = scenario.start().ok().and_then(|run| Drawing::first_supported_by(&run));
         stake.holdings.get_or_insert(Holdings::Figures);
     }
     // A system under load has figures only if it has keys or zones, and those have dedicated scenes.

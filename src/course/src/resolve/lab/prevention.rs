@@ -1,6 +1,6 @@
 //! Resolves `[challenge.prevented]` by building the lab again, as if the author had written it with the other settings.
 
-use check::hunt::Mix;
+use check::hunt::FaultMix;
 use registry::Scenario;
 
 use super::build::build_lab;
@@ -8,12 +8,12 @@ use crate::parse;
 use crate::parse::lab::ParsedLab;
 use crate::problem::{Diagnostics, Location, ProblemKind};
 use crate::snippet::Snippet;
-use crate::types::Prevented;
+use crate::types::Prevention;
 
 /// The search runs whenever the course is tested, so it has to stay short.
 const SEEDS_MAX: u32 = 1_000;
 
-pub(super) fn resolve(parsed: &ParsedLab<'_>, original: &Scenario) -> Option<Prevented> {
+pub(super) fn resolve(parsed: &ParsedLab<'_>, original: &Scenario) -> Option<Prevention> {
     let spec = parsed.spec.challenge.as_ref()?.prevented.as_ref()?;
     let seed_count = *spec.seeds.get_ref();
     if !(1..=SEEDS_MAX).contains(&seed_count) {
@@ -26,8 +26,12 @@ pub(super) fn resolve(parsed: &ParsedLab<'_>, original: &Scenario) -> Option<Pre
     if scenario == *original {
         return location.fail("`set` changes nothing", "give the settings that make the challenge impossible");
     }
-    let mix = if spec.kinds.is_empty() { Mix::default() } else { Mix::of(spec.kinds.iter().map(|kind| kind.0)) };
-    Some(Prevented { scenario, seeds: seed_count, faults: spec.faults, mix, line: location.line })
+    let mix = if spec.kinds.is_empty() {
+        FaultMix::default()
+    } else {
+        FaultMix::from_kinds(spec.kinds.iter().map(|kind| kind.0))
+    };
+    Some(Prevention { scenario, seed_count, max_faults: spec.faults, mix, line: location.line })
 }
 
 /// Reports all errors at `location`, because the lines of the generated TOML mean nothing to the author.

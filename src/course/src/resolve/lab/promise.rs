@@ -2,7 +2,7 @@
 
 use check::hunt::{LabPromise, Promise};
 use labs::attack::{DeclaredPromise, Plan};
-use labs::{Attack, SAID_MAX};
+use labs::{AttackMode, SENTENCE_CHARS_MAX};
 use model::Op;
 use registry::Scenario;
 use sim::{Action, Time};
@@ -19,7 +19,7 @@ use crate::problem::Namespace;
 use crate::snippet::Snippet;
 
 /// Decides what an attack on the lab checks. The scenario must be valid.
-pub(super) fn resolve_attack(parsed: &ParsedLab<'_>, scenario: &Scenario, scope: &LabScope) -> Attack {
+pub(super) fn resolve_attack(parsed: &ParsedLab<'_>, scenario: &Scenario, scope: &LabScope) -> AttackMode {
     let toml = parsed.toml;
     if let Some(is_enabled) = &parsed.spec.attack
         && !is_enabled.get_ref()
@@ -27,9 +27,9 @@ pub(super) fn resolve_attack(parsed: &ParsedLab<'_>, scenario: &Scenario, scope:
         if parsed.spec.promise.is_some() {
             toml.at(is_enabled).error("with `attack = false`, nothing checks the promise", "remove one of the two");
         }
-        return Attack::Off;
+        return AttackMode::Off;
     }
-    let Some(spec) = &parsed.spec.promise else { return Attack::Invariants };
+    let Some(spec) = &parsed.spec.promise else { return AttackMode::Invariants };
 
     check_names(spec, toml, scenario, scope);
     check_key_combination(spec, toml, scenario);
@@ -42,14 +42,14 @@ pub(super) fn resolve_attack(parsed: &ParsedLab<'_>, scenario: &Scenario, scope:
         None => Plan::default().faults,
     };
     let declared = DeclaredPromise { promise, faults, toml: parsed.promise_toml().unwrap_or_default() };
-    Attack::Promise(labs::attack::to_text(&declared))
+    AttackMode::Promise(labs::attack::encode_message(&declared))
 }
 
 fn resolve_promise(spec: &PromiseSpec, toml: Snippet<'_>, scope: &LabScope) -> Promise {
     let text = spec.text.get_ref().trim();
     let length = text.chars().count();
-    if !(1..=SAID_MAX).contains(&length) {
-        let help = format!("say what is promised in up to {SAID_MAX}, such as \"Nobody is charged twice\"");
+    if !(1..=SENTENCE_CHARS_MAX).contains(&length) {
+        let help = format!("say what is promised in up to {SENTENCE_CHARS_MAX}, such as \"Nobody is charged twice\"");
         toml.at(&spec.text).error(format!("this promise has {length} characters"), help);
     }
     let (from, to) = resolve_fault_window(spec, toml, scope.until);

@@ -2,7 +2,7 @@
 
 use model::scenario::ClientConfig;
 use registry::Scenario;
-use sim::{By, Change, Network};
+use sim::{Initiator, LinkOverride, Network};
 use toml::Spanned;
 
 use super::actions::resolve_script;
@@ -43,7 +43,7 @@ impl<'a> ScenarioDraft<'a> {
         };
         scope.clients = clients.iter().map(|client| client.name.clone()).collect();
 
-        let (script, script_locations) = resolve_script(&spec.at, By::Lesson, toml, &scope);
+        let (script, script_locations) = resolve_script(&spec.at, Initiator::Lesson, toml, &scope);
         let (network, link_locations) = resolve_network(&spec.network, toml, &scope);
         let scenario =
             Scenario { protocol, nodes: spec.nodes.clone(), clients, seed: spec.seed, network, script, until };
@@ -103,7 +103,7 @@ fn resolve_network<'a>(spec: &NetworkSpec, toml: Snippet<'a>, scope: &LabScope) 
         let from = scope.process(Snippet::new(&link.from, location));
         let to = scope.process(Snippet::new(&link.to, location));
         let Some((from, to)) = from.zip(to) else { continue };
-        let change = Change {
+        let change = LinkOverride {
             latency: link.latency.map(|latency| latency.0),
             loss: link.loss.map(|share| share.0),
             duplication: link.duplication.map(|share| share.0),

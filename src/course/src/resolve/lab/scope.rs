@@ -1,7 +1,7 @@
 //! The names and times that are valid within one lab.
 
 use check::Predicate;
-use check::predicate::Name;
+use check::predicate::ReferencedName;
 use registry::Scenario;
 use sim::{ProcessId, Target, Time};
 use toml::Spanned;
@@ -60,7 +60,7 @@ impl LabScope {
         if self.roles.contains(&role)
             && let Ok(index) = index.parse()
         {
-            return Some(Target::Role { role: role.to_owned(), nth: index });
+            return Some(Target::Role { role: role.to_owned(), index });
         }
         name.report_unknown(Namespace::Node, self.suggest_target(name.text, role));
         None
@@ -74,11 +74,14 @@ impl LabScope {
 
     /// Checks the nodes and clients in a predicate. Its other names are known only once the lab can run.
     pub(super) fn check_processes(&self, predicate: &Predicate, location: Location<'_>) {
-        for name in predicate.names() {
+        for name in predicate.referenced_names() {
             match name {
-                Name::Node(name) => self.node(Snippet::new(name, location)),
-                Name::Client(name) => self.client(Snippet::new(name, location)),
-                Name::Key(_) | Name::Row(_) | Name::Promise(_) | Name::Figure(_) => continue,
+                ReferencedName::Node(name) => self.node(Snippet::new(name, location)),
+                ReferencedName::Client(name) => self.client(Snippet::new(name, location)),
+                ReferencedName::Key(_)
+                | ReferencedName::Row(_)
+                | ReferencedName::Promise(_)
+                | ReferencedName::Figure(_) => continue,
             };
         }
     }

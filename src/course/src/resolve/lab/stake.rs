@@ -2,7 +2,7 @@
 
 use core::cmp::Reverse;
 
-use labs::{Holdings, Ledger, People, Shelf, Stake, Tally};
+use labs::{Holdings, Inventory, Ledger, People, Stake, Tally};
 use registry::Scenario;
 use sim::{Action, ProcessId, Time};
 use toml::Spanned;
@@ -36,11 +36,11 @@ pub(crate) fn resolve(parsed: &ParsedLab<'_>, scenario: &Scenario) -> Stake {
         databases: resolver.scope.node_list(&spec.databases, toml),
         tally_since: spec.tally_since.as_ref().map(|since| resolver.tally_since(since)),
         tallies: spec.tally.iter().map(|tally| resolver.tally(tally)).collect(),
-        shelf: spec.shelf.as_ref().map(|shelf| resolver.shelf(shelf)),
+        inventory: spec.shelf.as_ref().map(|shelf| resolver.shelf(shelf)),
         ledger: spec.ledger.as_ref().map(|ledger| resolver.ledger(ledger)),
         picture: spec.picture.clone().map(Spanned::into_inner),
         holdings: resolver.holdings(spec),
-        standstill: spec.standstill.as_ref().map(|text| resolver.standstill(toml.field(text))),
+        outage_label: spec.standstill.as_ref().map(|text| resolver.standstill(toml.field(text))),
     };
     picture::apply_defaults(&mut stake, scenario);
     stake
@@ -57,9 +57,9 @@ impl StakeResolver<'_> {
     fn people(&self, spec: &StakeSpec) -> People {
         let render = |text| plain_text(self.toml.field(text));
         People {
-            named: self.client_names(spec),
-            served: spec.served.as_ref().map(render).unwrap_or_default(),
-            refused: spec.refused.as_ref().map(render).unwrap_or_default(),
+            names: self.client_names(spec),
+            served_label: spec.served.as_ref().map(render).unwrap_or_default(),
+            refused_label: spec.refused.as_ref().map(render).unwrap_or_default(),
             phrases: self.phrases(spec),
         }
     }
@@ -133,7 +133,11 @@ impl StakeResolver<'_> {
 
     fn tally(&self, table: &Spanned<TallySpec>) -> Tally {
         let spec = table.get_ref();
-        Tally { of: spec.of, accepted: self.label(&spec.accepted, table), refused: self.label(&spec.refused, table) }
+        Tally {
+            op_kind: spec.of,
+            accepted_label: self.label(&spec.accepted, table),
+            refused_label: self.label(&spec.refused, table),
+        }
     }
 
     fn tally_since(&self, time: &Spanned<TimeText>) -> Time {
@@ -146,13 +150,18 @@ impl StakeResolver<'_> {
         since
     }
 
-    fn shelf(&self, table: &Spanned<ShelfSpec>) -> Shelf {
+    fn shelf(&self, table: &Spanned<ShelfSpec>) -> Inventory {
         let spec = table.get_ref();
         self.check_key(&spec.key);
         let mut sides: Vec<_> =
             spec.sides.iter().map(|(name, nodes)| (name.clone(), self.scope.node_list(nodes, self.toml))).collect();
         sides.sort_by_key(|(_, nodes)| nodes.clone());
-        Shelf { key: spec.key.get_ref().clone(), thing: spec.thing, things: self.label(&spec.things, table), sides }
+        Inventory {
+            key: spec.key.get_ref().clone(),
+            icon: spec.thing,
+            items_label: self.label(&spec.things, table),
+            sides,
+        }
     }
 
     fn ledger(&self, table: &Spanned<LedgerSpec>) -> Ledger {
@@ -160,9 +169,9 @@ impl StakeResolver<'_> {
         self.check_key(&spec.key);
         Ledger {
             key: spec.key.get_ref().clone(),
-            told: self.label(&spec.told, table),
-            recorded: self.label(&spec.recorded, table),
-            counted: spec.counted,
+            confirmed_heading: self.label(&spec.told, table),
+            recorded_heading: self.label(&spec.recorded, table),
+            compares_counts: spec.counted,
         }
     }
 

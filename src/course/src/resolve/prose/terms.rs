@@ -51,7 +51,7 @@ pub(super) fn leading_punctuation<'a>(following: &'a [Token<'_>]) -> &'a str {
 }
 
 fn is_known_spelling(term: &Term, spelling: &str) -> bool {
-    term.also.iter().chain([&term.term]).any(|form| spelling == form || spelling == capitalize(form))
+    term.aliases.iter().chain([&term.term]).any(|form| spelling == form || spelling == capitalize(form))
 }
 
 fn capitalize(text: &str) -> String {

@@ -2,7 +2,7 @@
 
 use model::Op;
 use model::testing::{broken_invariants, figure};
-use sim::{Action, Change, Latency, ProcessId, Span};
+use sim::{Action, Latency, LinkOverride, ProcessId, Span};
 
 use super::{client_request, lab_scenario, lab_with_settings, passes_challenge, passing_settings, run_with};
 
@@ -84,7 +84,7 @@ fn accounts_are_locked_for_as_long_as_the_sentences_say() {
         let latency = Some(Latency::Fixed(Span::from_millis(70)));
         let from = Some(ProcessId(0).into());
         let to = Some(ProcessId(to).into());
-        (200, Action::Shape { from, to, both: true, change: Some(Change { latency, ..Default::default() }) })
+        (200, Action::Shape { from, to, both_ways: true, change: Some(LinkOverride { latency, ..Default::default() }) })
     };
     assert_eq!(longest_lock_ms("in-doubt", vec![]), 400);
     assert_eq!(

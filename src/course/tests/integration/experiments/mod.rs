@@ -12,7 +12,7 @@ use model::scenario::Scheduled;
 use model::testing::{ms, run_until};
 use model::{Op, dials};
 use registry::{Run, Scenario};
-use sim::{Action, By, ProcessId};
+use sim::{Action, Initiator, ProcessId};
 
 use crate::common::COURSE;
 
@@ -44,7 +44,7 @@ fn run_with(scenario: &Scenario, extra_actions: impl IntoIterator<Item = TimedAc
 }
 
 fn schedule_as_reader((at_ms, action): TimedAction) -> Scheduled {
-    Scheduled { at: ms(at_ms), by: By::Reader, action }
+    Scheduled { at: ms(at_ms), by: Initiator::Reader, action }
 }
 
 fn client_request(scenario: &Scenario, client_index: usize, op: Op) -> Action<Op> {
@@ -56,7 +56,7 @@ fn passes_challenge(lesson_id: &str, lab_id: &str, actions: &[TimedAction]) -> b
     let mut lab = find_lab(lesson_id, lab_id).clone();
     let challenge = lab.challenge.as_mut().expect("the lab has a challenge");
     challenge.solution = actions.iter().cloned().map(schedule_as_reader).collect();
-    claims::replay_alone(lesson_id, 0, &lab, &[]).holds()
+    claims::replay_standalone_lab(lesson_id, 0, &lab, &[]).holds()
 }
 
 /// Tries every combination of `choices`, which are keys with their possible values. Returns the combinations that pass
@@ -74,7 +74,7 @@ fn passing_settings(lesson_id: &str, lab_id: &str, choices: &[(&str, &[&str])]) 
         let mut lab = find_lab(lesson_id, lab_id).clone();
         let settings = choices.iter().zip(values).map(|(&(key, _), &value)| (key.to_owned(), value.to_owned()));
         lab.challenge.as_mut().expect("the lab has a challenge").settings = settings.collect();
-        claims::replay_alone(lesson_id, 0, &lab, &[]).holds()
+        claims::replay_standalone_lab(lesson_id, 0, &lab, &[]).holds()
     });
     combinations.iter().map(|values| values.join(" ")).collect()
 }

@@ -7,7 +7,7 @@ mod merge;
 mod programs;
 mod stores;
 
-use check::hunt::{Kind, Mix, Options, stage};
+use check::hunt::{FaultKind, FaultMix, HuntOptions, with_random_faults};
 use model::view::EventView;
 use registry::{Run, Scenario};
 use sim::{ProcessId, Time};
@@ -61,12 +61,13 @@ fn for_each_moment(protocol: &str, seed_count: u64, check: impl Fn(&Moment<'_>))
         );
     }
     // A lying fsync loses writes without an event that says which.
-    let kinds = || Kind::all().filter(|kind| !matches!(kind, Kind::Lie));
+    let kinds = || FaultKind::all().filter(|kind| !matches!(kind, FaultKind::Lie));
     for (index, (id, original)) in (0..).zip(&scenarios) {
         let until = original.until.min(Time(if protocol == "load" { 6_000_000 } else { 15_000_000 }));
-        let options = Options { faults: 12, mix: Mix::of(kinds()), until, ..Options::default() };
+        let options =
+            HuntOptions { faults_max: 12, mix: FaultMix::from_kinds(kinds()), until, ..HuntOptions::default() };
         for seed in model::testing::seeds(seed_count).map(|seed| 100 * seed + index) {
-            let scenario = stage(original, seed, &options);
+            let scenario = with_random_faults(original, seed, &options);
             let mut run = scenario.start().expect("the scenario is valid");
             run.seek(until);
             let events = run.events(Time::ZERO, until);

@@ -1,6 +1,6 @@
 //! Checks a script against one run after another, and picks the failure to show.
 
-use check::hunt::judge::ANSWERS;
+use check::hunt::checker::EVERY_REQUEST_ANSWERED;
 use registry::Scenario;
 use registry::scripts::{HandlerCache, NO_ERRORS};
 use sim::Span;
@@ -40,7 +40,7 @@ pub(super) fn run(
         let outcome = match (&verdict.broken, verdict.stopped) {
             (Some(_), _) => Outcome::Broken,
             (None, Some(stop)) => {
-                Outcome::Undecided(format!("the script causes a flood of timers or messages, and {}", stop.why))
+                Outcome::Undecided(format!("the script causes a flood of timers or messages, and {}", stop.reason))
             }
             (None, None) => Outcome::Survived,
         };
@@ -54,7 +54,7 @@ pub(super) fn run(
             let is_runtime_error = violation.promise == NO_ERRORS;
             // A runtime error would recur in most runs, and can be slow to reach.
             is_last |= is_runtime_error;
-            let rank = (!is_runtime_error, violation.promise == ANSWERS, scenario.script.len());
+            let rank = (!is_runtime_error, violation.promise == EVERY_REQUEST_ANSWERED, scenario.script.len());
             failures.push(Failure { rank, run_number: number, scenario: scenario.clone() });
         }
         if (is_last || number >= generator.trap_count())
@@ -71,7 +71,7 @@ pub(super) fn run(
     }
 
     if let Some(scenario) = last_survived {
-        report(Report::Extent(coverage.longest_outage, coverage.most_requests));
+        report(Report::Coverage(coverage.longest_outage, coverage.most_requests));
         let (_, sequence) = check_and_record(&scenario)?;
         report(Report::Warnings(sequence.warnings));
         if let Some((field, entry_count)) = sequence.growing_field {

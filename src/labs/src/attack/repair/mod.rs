@@ -11,7 +11,7 @@ use model::view::sequence::Warning;
 use registry::scripts::{HandlerCache, check_syntax};
 use serde::{Deserialize, Serialize};
 
-use super::message::{VERSION_MISMATCH, from_text};
+use super::message::{VERSION_MISMATCH, decode_message};
 use super::report::Report;
 use crate::encoding::decode_run;
 use replay::{check_and_record, find_violation, replay, shrink_and_replay};
@@ -48,7 +48,7 @@ pub enum Task {
 
 /// The worker's entry point. `job` holds the arguments of [`run`]; see [`super::encode_message`].
 pub fn run_job(job: &str, report: &mut dyn FnMut(Report)) -> Result<(), String> {
-    let (schedules, source, task): (Schedules, String, Task) = from_text(job).ok_or(VERSION_MISMATCH)?;
+    let (schedules, source, task): (Schedules, String, Task) = decode_message(job).ok_or(VERSION_MISMATCH)?;
     run(&schedules, &source, &task, report)
 }
 

@@ -1,6 +1,6 @@
 //! Replays one run of a repair, and reports its steps for the page's sequence diagram.
 
-use check::hunt::{Broken, Judge};
+use check::hunt::{BrokenPromise, RunChecker};
 use model::view::sequence::Sequence;
 use registry::Scenario;
 use registry::scripts::HandlerCache;
@@ -19,7 +19,7 @@ pub(super) fn replay(scenario: &Scenario, report: &mut dyn FnMut(Report)) -> Res
     report(Report::Warnings(core::mem::take(&mut sequence.warnings)));
     let last_step_at = sequence.steps.last().map_or(Time::ZERO, |step| step.at);
     let code = encode_run(scenario, last_step_at);
-    report(Report::Replayed { code, sequence, facts: violation.map(|violation| violation.facts) });
+    report(Report::Replayed { code, sequence, violation: violation.map(|violation| violation.description) });
     Ok(())
 }
 
@@ -44,14 +44,14 @@ pub(super) fn shrink_and_replay(
 }
 
 /// Returns the run's violation, if any, and its steps up to that point.
-pub(super) fn check_and_record(scenario: &Scenario) -> Result<(Option<Broken>, Sequence), String> {
+pub(super) fn check_and_record(scenario: &Scenario) -> Result<(Option<BrokenPromise>, Sequence), String> {
     let violation = find_violation(scenario)?;
     let mut run = scenario.start().map_err(|error| error.to_string())?;
     run.seek(violation.as_ref().map_or(scenario.until, |violation| violation.at));
     Ok((violation, run.sequence().unwrap_or_default()))
 }
 
-pub(super) fn find_violation(scenario: &Scenario) -> Result<Option<Broken>, String> {
-    let verdict = Judge::default().judge(scenario).map_err(|error| error.to_string())?;
+pub(super) fn find_violation(scenario: &Scenario) -> Result<Option<BrokenPromise>, String> {
+    let verdict = RunChecker::default().check(scenario).map_err(|error| error.to_string())?;
     Ok(verdict.broken)
 }

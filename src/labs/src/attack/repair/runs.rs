@@ -1,7 +1,7 @@
 //! Generates the runs of an attack on a script: first the traps, then a mix of random faults, searched schedules and
 //! long outages.
 
-use check::hunt::{Judge, Options, Verdict, stage};
+use check::hunt::{HuntOptions, RunChecker, RunVerdict, with_random_faults};
 use model::scenario::Scheduled;
 use registry::Scenario;
 use registry::scripts::schedules::{Faults, Outage, Target};
@@ -35,14 +35,14 @@ pub struct Schedules {
 
 pub(super) struct CheckedRun {
     pub(super) scenario: Scenario,
-    pub(super) verdict: Verdict,
+    pub(super) verdict: RunVerdict,
 }
 
 pub(super) struct RunGenerator<'a> {
     /// The example without its actions.
     base: Scenario,
     traps: Vec<Scenario>,
-    options: Options,
+    options: HuntOptions,
     target: Target,
     can_search: bool,
     outages: Vec<Outage>,
@@ -85,7 +85,7 @@ impl<'a> RunGenerator<'a> {
         }
         match self.outages.pop_if(|_| is_thorough && number >= FIRST_OUTAGE_RUN) {
             Some(outage) => self.check_outage(number, outage),
-            None => check(stage(&self.base, number.into(), &self.options)),
+            None => check(with_random_faults(&self.base, number.into(), &self.options)),
         }
     }
 
@@ -130,6 +130,6 @@ impl<'a> RunGenerator<'a> {
 }
 
 fn check(scenario: Scenario) -> Result<CheckedRun, String> {
-    let verdict = Judge::default().judge(&scenario).map_err(|error| error.to_string())?;
+    let verdict = RunChecker::default().check(&scenario).map_err(|error| error.to_string())?;
     Ok(CheckedRun { scenario, verdict })
 }

@@ -1,10 +1,10 @@
 //! Prepares a repair's scenarios for running.
 
-use check::hunt::judge::mended_at;
+use check::hunt::checker::all_healed_at;
 use model::scenario::Scheduled;
 use registry::Scenario;
 use registry::scripts::{limits, schedules};
-use sim::{Action, By, ProcessId, Target, Time};
+use sim::{Action, Initiator, ProcessId, Target, Time};
 
 use crate::encoding::{decode_run, encode_run};
 
@@ -36,23 +36,24 @@ pub(super) fn with_time_to_answer(scenario: Scenario) -> Scenario {
 /// Shrinking removes such actions when a wrong answer doesn't depend on them. But answers are only required once all
 /// faults are over, so without them a script that waits forever would pass.
 pub(super) fn with_faults_undone(mut scenario: Scenario) -> Scenario {
-    if mended_at(&scenario).is_none() {
+    if all_healed_at(&scenario).is_none() {
         let node_count = scenario.nodes.len();
         let nodes = || (0..).map(ProcessId).take(node_count).map(Target::Process);
-        let candidates = [Action::HealAll, Action::Shape { from: None, to: None, both: false, change: None }]
+        let candidates = [Action::HealAll, Action::Shape { from: None, to: None, both_ways: false, change: None }]
             .into_iter()
             .chain(nodes().map(Action::Restart))
             .chain(nodes().map(Action::Resume))
-            .chain(nodes().map(|node| Action::Slow { who: node, times: 0 }));
+            .chain(nodes().map(|node| Action::Slow { target: node, ms_per_input: 0 }));
         let undoes_a_fault = |candidate: &Scheduled| {
             let candidate = core::slice::from_ref(candidate);
-            scenario.script.iter().any(|Scheduled { action, .. }| {
-                action.does_harm() && action.is_repaired_by(candidate, node_count as u8)
-            })
+            scenario
+                .script
+                .iter()
+                .any(|Scheduled { action, .. }| action.is_fault() && action.is_healed_by(candidate, node_count as u8))
         };
         let at = FAULTS_END.max(scenario.script.last().map_or(Time::ZERO, |last| last.at));
         let needed: Vec<_> =
-            candidates.map(|action| Scheduled { at, by: By::Lesson, action }).filter(undoes_a_fault).collect();
+            candidates.map(|action| Scheduled { at, by: Initiator::Lesson, action }).filter(undoes_a_fault).collect();
         scenario.script.extend(needed);
     }
     with_time_to_answer(scenario)

@@ -127,7 +127,7 @@ pub struct StalledStart {
 
 impl DependencyFault {
     /// Returns its adjective, such as `down`.
-    pub const fn word(self) -> &'static str {
+    pub const fn adjective(self) -> &'static str {
         match self {
             Self::Down => "down",
             Self::Paused => "paused",

@@ -77,7 +77,7 @@ impl MachineLoad {
 }
 
 impl KeyHome {
-    pub fn keys(&self) -> u32 {
+    pub fn key_count(&self) -> u32 {
         self.keys_by_origin.iter().sum()
     }
 }

@@ -27,7 +27,7 @@ pub struct CounterReplica {
     /// The number of people that it has turned away.
     pub turned_away: u32,
     /// The latest state that was sent to it.
-    pub received: Option<Received<CounterUpdate>>,
+    pub received: Option<IncomingState<CounterUpdate>>,
     /// The replica whose acknowledgment to it was lost since its latest update, if there is one.
     pub lost_ack_from: Option<ProcessId>,
 }
@@ -43,7 +43,7 @@ pub enum CounterUpdate {
 
 /// A state from another replica.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Received<T> {
+pub struct IncomingState<T> {
     pub from: ProcessId,
     pub content: T,
     /// Whether it is still on its way.
@@ -68,7 +68,7 @@ pub struct ListView {
 pub struct ListReplica {
     pub cells: Vec<ListCell>,
     /// The latest list that was sent to it, unless it has changed its own since.
-    pub received: Option<Received<Vec<ListCell>>>,
+    pub received: Option<IncomingState<Vec<ListCell>>>,
 }
 
 /// An item's state in one copy of the list.

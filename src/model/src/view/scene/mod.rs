@@ -34,7 +34,9 @@ pub use lanes::{
     Access, Activity, Anomaly, AnomalyKind, Attempt, AttemptsView, LaneStep, LanesView, RaceWindow, Tone, Track,
     ValueCell,
 };
-pub use merge::{CounterReplica, CounterUpdate, CounterView, ItemState, ListCell, ListReplica, ListView, Received};
+pub use merge::{
+    CounterReplica, CounterUpdate, CounterView, IncomingState, ItemState, ListCell, ListReplica, ListView,
+};
 pub use pipeline::{CostCurve, PipelineView, ReleaseLane};
 pub use services::{
     CallKind, ColumnState, ColumnView, DatabaseView, DeployStep, Effect, Instance, LineState, MapLayout, Outage,

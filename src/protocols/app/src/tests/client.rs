@@ -59,7 +59,7 @@ fn a_service_that_retries_without_a_key_does_it_twice_too() {
 fn a_browser_retries_up_to_its_limit() {
     for retries in 0..4 {
         let scenario = shop(AppConfig { max_browser_retries: retries, ..AppConfig::default() });
-        let cut = Action::Cut { from: ProcessId(2).into(), to: target(APP), both: false };
+        let cut = Action::Cut { from: ProcessId(2).into(), to: target(APP), both_ways: false };
         let script = vec![(50, cut), (100, order(&scenario))];
         let run = run(scenario, script);
         let sent = run.events(Time::ZERO, run.end_time());

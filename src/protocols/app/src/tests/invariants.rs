@@ -59,8 +59,9 @@ fn a_timeout_reported_as_a_failure_may_still_commit() {
 #[test]
 fn a_mixed_up_result_acknowledges_a_lost_order() {
     // Ann's statement is delayed, so its result arrives while Bob's order has the connection. Bob's statement is lost.
-    let statement = |nth| Pick::Fitting { kind: Some("statement".to_owned()), from: None, to: None, nth };
-    let held = Action::DelayMessage { pick: statement(0), by: Span::from_millis(210) };
+    let statement =
+        |nth| MessageSelector::Matching { kind: Some("statement".to_owned()), from: None, to: None, index: nth };
+    let held = Action::DelayMessage { selector: statement(0), delay: Span::from_millis(210) };
     let config = AppConfig { connection_pool_size: 1, database_timeout: Span::from_millis(180), ..without_retries() };
     let faults = [(115, held), (295, Action::DropMessage(statement(1)))];
     breaks(|rules| rules.accept_mismatched_results = true, config, &faults, "No acknowledged order is lost");
@@ -98,7 +99,7 @@ fn without_a_limit_a_service_uses_more_connections_than_it_may() {
 #[test]
 fn data_lost_by_the_disk_is_detected() {
     let crash = [
-        (50, Action::SetFsync { who: target(DATABASE), lies: true }),
+        (50, Action::SetFsync { target: target(DATABASE), is_lying: true }),
         (400, Action::Crash(target(DATABASE))),
         (500, Action::Restart(target(DATABASE))),
     ];

@@ -10,7 +10,7 @@ mod words;
 use model::op::{Op, Outcome};
 use model::scenario::ClientConfig;
 use model::testing::{self, StandaloneConfig, broken_invariants};
-use sim::{Action, Latency, Network, Pick, ProcessId, Span, Target, Time};
+use sim::{Action, Latency, MessageSelector, Network, ProcessId, Span, Target, Time};
 
 use super::config::{AppConfig, Dependency, DependencyCaller, LookupSchedule};
 use crate::App;
@@ -62,7 +62,7 @@ fn order_by(scenario: &Scenario, nth: usize) -> Action<Op> {
 
 /// Drops the first in-flight message of a kind.
 fn lose(kind: &str) -> Action<Op> {
-    Action::DropMessage(Pick::Fitting { kind: Some(kind.to_owned()), from: None, to: None, nth: 0 })
+    Action::DropMessage(MessageSelector::Matching { kind: Some(kind.to_owned()), from: None, to: None, index: 0 })
 }
 
 fn target(id: ProcessId) -> Target {

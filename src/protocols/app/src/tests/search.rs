@@ -8,7 +8,7 @@ const MOMENTS: [u64; 16] = [105, 115, 123, 130, 140, 160, 205, 215, 223, 230, 24
 
 /// Returns the possible faults at a time: a lost or duplicated message, or a 30 ms crash of the service or database.
 fn faults(ms: u64) -> [Vec<At>; 4] {
-    let any = || Pick::Fitting { kind: None, from: None, to: None, nth: 0 };
+    let any = || MessageSelector::Matching { kind: None, from: None, to: None, index: 0 };
     let crash = |who| vec![(ms, Action::Crash(target(who))), (ms + 30, Action::Restart(target(who)))];
     [vec![(ms, Action::DropMessage(any()))], vec![(ms, Action::DuplicateMessage(any()))], crash(APP), crash(DATABASE)]
 }

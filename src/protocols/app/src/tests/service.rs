@@ -80,8 +80,8 @@ fn the_timeout_limits_the_impact_of_a_slow_dependency() {
 
 /// Sets the latency to the first dependency, in ms.
 fn slow(ms: u64) -> Action<Op> {
-    let change = sim::Change { latency: Some(Latency::Fixed(Span::from_millis(ms))), ..Default::default() };
-    Action::Shape { from: Some(target(APP)), to: Some(ProcessId(2).into()), both: false, change: Some(change) }
+    let change = sim::LinkOverride { latency: Some(Latency::Fixed(Span::from_millis(ms))), ..Default::default() };
+    Action::Shape { from: Some(target(APP)), to: Some(ProcessId(2).into()), both_ways: false, change: Some(change) }
 }
 
 /// Checks the outcomes of orders at these times (ms) when a dependency is down from 3 s to 20 s.
@@ -136,10 +136,10 @@ fn a_dependency_is_drawn_only_while_it_is_unresponsive() {
     let script = vec![
         (2_000, Action::Pause(dns())),
         (5_000, Action::Resume(dns())),
-        (10_000, Action::Cut { from: dns(), to: target(APP), both: false }),
+        (10_000, Action::Cut { from: dns(), to: target(APP), both_ways: false }),
         (15_000, Action::HealAll),
-        (20_000, Action::Slow { who: dns(), times: 2 }),
-        (25_000, Action::Slow { who: dns(), times: 0 }),
+        (20_000, Action::Slow { target: dns(), ms_per_input: 2 }),
+        (25_000, Action::Slow { target: dns(), ms_per_input: 0 }),
         (30_000, Action::Crash(dns())),
         (35_000, Action::Restart(dns())),
         (40_000, lose("answer")),

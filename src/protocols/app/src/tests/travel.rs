@@ -46,7 +46,7 @@ fn a_branch_matches_a_fresh_run() {
     let (scenario, script) = busy();
     let mut branch = run(scenario, script);
     branch.seek(Time(5_000_000));
-    branch.act(Action::Crash(Target::Role { role: "dependency".to_owned(), nth: 1 })).unwrap();
+    branch.act(Action::Crash(Target::Role { role: "dependency".to_owned(), index: 1 })).unwrap();
     branch.seek(branch.end_time());
     let mut again = branch.scenario().start().unwrap();
     again.seek(again.end_time());

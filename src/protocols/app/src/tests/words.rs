@@ -21,7 +21,7 @@ fn every_message_kind_is_in_the_descriptor() {
         Message::DependencyLookup { request_seq: 0 },
         Message::LookupReply { request_seq: 0 },
     ];
-    assert_eq!(messages.map(|message| App::kind(&message)), App::DESCRIPTOR.message_kinds);
+    assert_eq!(messages.map(|message| App::message_kind(&message)), App::DESCRIPTOR.message_kinds);
 }
 
 #[test]

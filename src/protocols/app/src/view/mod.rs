@@ -81,7 +81,7 @@ impl ProtocolView for App {
             Message::DependencyLookup { .. } => (MessageShape::PeerRequest, String::new()),
             Message::LookupReply { .. } => (MessageShape::PeerReply, String::new()),
         };
-        MessageDisplay { shape, kind: Self::kind(message), epoch: 0, label, fields: state::fields(message) }
+        MessageDisplay { shape, kind: Self::message_kind(message), epoch: 0, label, fields: state::fields(message) }
     }
 
     fn note_kind(note: &Note) -> EventKind {
@@ -116,7 +116,7 @@ impl ProtocolView for App {
     /// For a dependency, the time until the first cached answer expires. For a service, its pool usage, if there are at
     /// least twice as many browsers as connections.
     fn server_caption(&self, id: ProcessId, world: &World<Self>) -> String {
-        let everyone = sim::Protocol::population(self);
+        let everyone = sim::Protocol::process_count(self);
         let left = |who| {
             let until = world.process(ProcessId(who))?.cached(id)?.valid_until?;
             Some(until.since(world.clock(ProcessId(who))).0.div_ceil(1_000_000))
@@ -180,7 +180,7 @@ impl AutoHiddenNodes<Self> for App {
             Some(AppProcess::Browser(browser)) => browser.dependency_cache.last_lookup_timed_out(id),
             _ => false,
         };
-        (0..sim::Protocol::population(self)).any(misses)
+        (0..sim::Protocol::process_count(self)).any(misses)
     }
 }
 

@@ -76,7 +76,7 @@ fn customers(timeline: &Timeline<App>) -> Vec<Customer> {
         last_request: None,
         was_refused_by_service: false,
     };
-    let mut customers: Vec<Customer> = (app.node_count..app.population()).map(ProcessId).map(new).collect();
+    let mut customers: Vec<Customer> = (app.node_count..app.process_count()).map(ProcessId).map(new).collect();
     let mut completions = Completions::default();
     for end in recent_events(timeline, EVENTS_MAX).filter_map(|event| completions.observe(event)) {
         let customer = &mut customers[usize::from(end.request.client.0 - app.node_count)];
@@ -87,11 +87,11 @@ fn customers(timeline: &Timeline<App>) -> Vec<Customer> {
 }
 
 fn dependency(app: &App, world: &World<App>, id: ProcessId) -> DependencyState {
-    let latency = |from, to| match world.quality(from, to).latency {
+    let latency = |from, to| match world.link_quality(from, to).latency {
         Latency::Fixed(usual) | Latency::LongTail { usual, .. } => usual,
         Latency::Uniform(low, high) => Span(low.0.midpoint(high.0)),
     };
-    let work = Span(sim::world::WORK.0 * u64::from(world.slowness(id)));
+    let work = Span(sim::world::SLOWDOWN_UNIT.0 * u64::from(world.ms_per_input(id)));
     let slowest_call = app.callers_of(id).map(|caller| latency(caller, id) + work + latency(id, caller)).max();
     let is_cut = |caller| world.is_cut(caller, id) || world.is_cut(id, caller);
     let has_answer = |caller| {

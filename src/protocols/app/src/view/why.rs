@@ -104,7 +104,7 @@ fn explain_silent_node(
     let because = CauseLink::NothingHeardSince(since);
     let between = |other: &&Event| match other.kind {
         Kind::Dropped { from, to, .. } => (from, to) == (who, node) || (from, to) == (node, who),
-        Kind::Waits { .. } => other.process == Some(node),
+        Kind::Queued { .. } => other.process == Some(node),
         _ => false,
     };
     let lost = past.events_since(since, event).find(between);
@@ -121,10 +121,10 @@ fn explain_silent_node(
 /// Explains a timeout by the first lost or queued message, preferring `who`'s own, or else by a crash or active fault.
 fn explain_timeout(past: &PastEvents<'_, App>, event: &Event, who: ProcessId, since: Time) -> Causes {
     let because = CauseLink::NothingHeardSince(since);
-    let undelivered = |other: &&Event| matches!(other.kind, Kind::Dropped { .. } | Kind::Waits { .. });
+    let undelivered = |other: &&Event| matches!(other.kind, Kind::Dropped { .. } | Kind::Queued { .. });
     let is_own = |other: &&Event| match other.kind {
         Kind::Dropped { from, to, .. } => from == who || to == who,
-        Kind::Waits { from, .. } => from == who,
+        Kind::Queued { from, .. } => from == who,
         Kind::Delayed { sent, .. } => past
             .trace
             .get(sent)

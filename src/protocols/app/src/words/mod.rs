@@ -103,7 +103,7 @@ impl Describe for App {
     }
 
     fn describe_message(_names: &Names, message: &Message) -> String {
-        let kind = Self::kind(message);
+        let kind = Self::message_kind(message);
         match message {
             Message::Request { op, attempt: 0, .. } | Message::Statement { op, .. } => format!("{kind} {op}"),
             Message::Request { op, attempt, .. } => format!("{kind} {op}, try {}", attempt + 1),

@@ -184,7 +184,7 @@ fn a_degraded_primary_commits_alone_until_a_backup_catches_up() {
 #[test]
 fn a_primary_alone_waits_for_nobody() {
     let backup = Backup { node_count: 2, clients: Vec::new(), config: Arc::new(PrimaryBackupConfig::default()) };
-    let mut process = backup.boot(A, &backup.disk(A));
+    let mut process = backup.boot(A, &backup.initial_disk(A));
     testing::step(&mut process, A, Time(1), BackupProcess::start);
     assert_eq!(process.as_server().map(|server| server.volatile.commit_index), Some(1));
 }

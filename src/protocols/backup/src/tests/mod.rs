@@ -37,7 +37,7 @@ impl Harness {
     fn of(id: ProcessId, config: PrimaryBackupConfig) -> Self {
         let clients = vec![testing::client("c1", 1_000)];
         let backup = Backup { node_count: 4, clients, config: Arc::new(config) };
-        let disk = backup.disk(id);
+        let disk = backup.initial_disk(id);
         let process = backup.boot(id, &disk);
         let mut harness = Self { id, backup, process, disk, unsynced: Vec::new(), now: Time::ZERO };
         harness.step(BackupProcess::start);

@@ -133,7 +133,10 @@ fn every_message_has_a_kind_and_a_description() {
         (Message::NotPrimary { id: id(1), primary: None, epoch: 3 }, "redirect", "redirect to nobody"),
     ];
     for (what, word, about) in &all {
-        assert_eq!((<Backup as Protocol>::kind(what), &*Backup::describe_message(&names(), what)), (*word, *about));
+        assert_eq!(
+            (<Backup as Protocol>::message_kind(what), &*Backup::describe_message(&names(), what)),
+            (*word, *about)
+        );
     }
     let kinds = Backup::DESCRIPTOR.message_kinds.iter().copied();
     let unused: Vec<&str> = kinds.filter(|word| !all.iter().any(|(_, used, _)| used == word)).collect();

@@ -72,7 +72,7 @@ impl ProtocolView for Backup {
             Message::ClientReply { outcome, .. } => (MessageShape::Reply, Some(describe_outcome(outcome))),
             Message::NotPrimary { .. } => (MessageShape::Rejection, None),
         };
-        let (kind, epoch) = (Self::kind(message), message.epoch().unwrap_or(0));
+        let (kind, epoch) = (Self::message_kind(message), message.epoch().unwrap_or(0));
         MessageDisplay { shape, kind, epoch, label: label.unwrap_or_default(), fields: state::fields(message) }
     }
 

@@ -5,7 +5,7 @@
 use model::headline::{Causes, ExplainCauses, KeyCauses, NarrationContext};
 use model::past::PastEvents;
 use model::view::CauseLink;
-use sim::{EventId, EventKind as Kind, Loss, ProcessId, Time};
+use sim::{DropReason, EventId, EventKind as Kind, ProcessId, Time};
 
 use crate::{Backup, Message, Note, Timer, Violation};
 
@@ -100,13 +100,15 @@ impl<'a> Silence<'_, 'a> {
         let beats = |message: &Message, from, to| {
             matches!(message, Message::HeartbeatToMonitor { .. }) && (from, to) == (primary, self.who)
         };
-        if let Some(lost) = self.first_lost(|loss| !matches!(loss, Loss::Chance | Loss::NoLink), beats) {
+        if let Some(lost) = self.first_lost(|loss| !matches!(loss, DropReason::Random | DropReason::NoLink), beats) {
             return Causes::intermediate_cause(heard, lost);
         }
         if let Some(stop) = self.past.active_crash_or_pause(primary, self.fired.id) {
             return Causes::root_cause(heard, stop.id);
         }
-        if let Some(event) = self.first_delayed(beats).or_else(|| self.first_lost(|loss| loss == Loss::Chance, beats)) {
+        if let Some(event) =
+            self.first_delayed(beats).or_else(|| self.first_lost(|loss| loss == DropReason::Random, beats))
+        {
             return Causes::root_cause(heard, event);
         }
         let slowdown = self.past.slowdown_between(primary, self.who, self.fired.id);
@@ -146,11 +148,11 @@ impl<'a> Silence<'_, 'a> {
     /// Finds the first matching message that was lost in a matching way.
     fn first_lost(
         &self,
-        loss_matches: impl Fn(Loss) -> bool,
+        loss_matches: impl Fn(DropReason) -> bool,
         message_matches: impl Fn(&Message, ProcessId, ProcessId) -> bool,
     ) -> Option<EventId> {
         let lost = |event: &&Event| match &event.kind {
-            Kind::Dropped { sent, loss, .. } => loss_matches(*loss) && self.sent(*sent, &message_matches),
+            Kind::Dropped { sent, reason: loss, .. } => loss_matches(*loss) && self.sent(*sent, &message_matches),
             _ => false,
         };
         self.past.events_since(self.since, self.fired).find(lost).map(|event| event.id)

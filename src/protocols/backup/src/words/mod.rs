@@ -140,7 +140,7 @@ impl Describe for Backup {
     }
 
     fn describe_message(names: &Names, message: &Message) -> String {
-        let kind = Self::kind(message);
+        let kind = Self::message_kind(message);
         match message {
             Message::ShipEntries { prev, entries, .. } if !entries.is_empty() => {
                 entry_range(prev.index + 1, prev.index + entries.len() as u64)

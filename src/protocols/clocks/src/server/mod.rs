@@ -47,10 +47,10 @@ pub struct Replica {
 
 impl Replica {
     /// Boots a replica from its disk. Replica ids are `0..replicas`.
-    pub fn new(id: ProcessId, replicas: u8, population: u8, config: Arc<ClocksConfig>, disk: ReplicaDisk) -> Self {
-        let now = disk.latest_stamp.clone().unwrap_or_else(|| Stamp::initial(config.timestamp_kind, population));
+    pub fn new(id: ProcessId, replicas: u8, process_count: u8, config: Arc<ClocksConfig>, disk: ReplicaDisk) -> Self {
+        let now = disk.latest_stamp.clone().unwrap_or_else(|| Stamp::initial(config.timestamp_kind, process_count));
         let clock = Clock::new(vector_slot(id, &config), true, now);
-        let mut past = CausalHistory::empty(population);
+        let mut past = CausalHistory::empty(process_count);
         past.join(&disk.causal_history);
         let (last_step_record, outbox, recovery) = (StepRecord::default(), Vec::new(), Recovery::default());
         Self { disk, clock, last_step_record, id, replicas, config, past, outbox, resend_through: None, recovery }
@@ -72,9 +72,9 @@ impl RoleHandler<ClocksProcess> for Replica {
         self.past.join(&message.causal_history);
         self.begin_step(ctx);
         if self.config.broken_rules.no_merge_on_receive {
-            self.clock.tick(ctx.wall());
+            self.clock.tick(ctx.wall_clock_us());
         } else {
-            self.clock.merge_and_tick(&stamp, ctx.wall());
+            self.clock.merge_and_tick(&stamp, ctx.wall_clock_us());
         }
         self.last_step_record.event_stamps.push(self.clock.latest_stamp.clone());
         self.last_step_record.received_stamp = Some((from, stamp));
@@ -234,7 +234,7 @@ impl Replica {
 impl Replica {
     /// Returns whether to process a message: not if its stamp is too far ahead of the wall clock.
     fn accepts_stamp(&self, from: ProcessId, stamp: &Stamp, ctx: &mut Ctx<'_>) -> bool {
-        let (ahead, bound) = (stamp.ahead_of_wall_clock_by(ctx.wall()), self.config.max_hybrid_clock_lead);
+        let (ahead, bound) = (stamp.ahead_of_wall_clock_by(ctx.wall_clock_us()), self.config.max_hybrid_clock_lead);
         if ahead > bound && !self.config.broken_rules.accept_far_future_stamps {
             ctx.note(Note::StampTooFarAhead { from, ahead_by: ahead, max_ahead: bound });
             return false;
@@ -245,7 +245,7 @@ impl Replica {
     /// Returns whether the clock may issue stamps: not while the wall clock is too far behind it.
     fn can_stamp(&self, ctx: &mut Ctx<'_>) -> bool {
         let (ahead, bound) =
-            (self.clock.latest_stamp.ahead_of_wall_clock_by(ctx.wall()), self.config.max_hybrid_clock_lead);
+            (self.clock.latest_stamp.ahead_of_wall_clock_by(ctx.wall_clock_us()), self.config.max_hybrid_clock_lead);
         let waits = ahead > bound && !self.config.broken_rules.accept_far_future_stamps;
         if waits {
             ctx.note(Note::WaitingForWallClock { ahead_by: ahead, max_ahead: bound });
@@ -260,7 +260,7 @@ impl Replica {
     /// Advances the clock for a write or a send.
     fn tick(&mut self, ctx: &Ctx<'_>) {
         if !self.config.broken_rules.no_tick_on_write_or_send {
-            self.clock.tick(ctx.wall());
+            self.clock.tick(ctx.wall_clock_us());
         }
         self.last_step_record.event_stamps.push(self.clock.latest_stamp.clone());
     }

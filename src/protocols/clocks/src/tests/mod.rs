@@ -322,7 +322,7 @@ fn wiped_replica(by: StampKind) -> (Replica, Vec<sim::EffectOf<ClocksProcess>>) 
 
 fn step(replica: &mut Replica, act: impl FnOnce(&mut Replica, &mut Ctx<'_>)) -> Vec<sim::EffectOf<ClocksProcess>> {
     let (mut effects, now) = (Vec::new(), Time(5_000));
-    act(replica, &mut Ctx::new(A, now, now, sim::Chance::new(1), &mut effects));
+    act(replica, &mut Ctx::new(A, now, now, sim::KeyedRng::new(1), &mut effects));
     effects
 }
 
@@ -405,7 +405,7 @@ fn an_invalid_scenario_is_rejected_with_the_valid_range() {
     let mut asked = usual();
     let op = Op::Admin(model::op::Admin::CompactLog);
     let action = sim::Action::Request { to: A.into(), op };
-    asked.script.push(model::scenario::Scheduled { at: Time(1), by: sim::By::Lesson, action });
+    asked.script.push(model::scenario::Scheduled { at: Time(1), by: sim::Initiator::Lesson, action });
     assert!(asked.validate().expect_err("nobody operates replicas").problem.contains("an operator"));
 }
 
@@ -459,7 +459,7 @@ fn pictures_and_diagrams_carry_the_stamps() {
 #[test]
 fn replicas_that_lack_an_acknowledged_write_are_reported() {
     let mut run = testing::run_until(&scenario(ClocksConfig::default()), Time(60_000));
-    run.act(sim::Action::Cut { from: A.into(), to: C.into(), both: true }).expect("it is whole");
+    run.act(sim::Action::Cut { from: A.into(), to: C.into(), both_ways: true }).expect("it is whole");
     run.seek(Time(300_000));
     assert_eq!(run.missing_acked_writes(B), []);
     assert!(!run.missing_acked_writes(C).is_empty(), "c1 writes at A, and C hears nothing from there");
@@ -484,9 +484,9 @@ fn a_lost_later_write_is_explained_by_both_writes_and_the_wrong_clock() {
         run.act(action).expect("it can be done");
     };
     let ask = |value| sim::Action::Request { to: ProcessId(3).into(), op: testing::put(value) };
-    act(10, sim::Action::SetClock { who: A.into(), change: sim::ClockChange::Step(200_000) });
+    act(10, sim::Action::SetClock { target: A.into(), change: sim::ClockChange::Step(200_000) });
     act(20, ask("old"));
-    act(100, sim::Action::SetClock { who: A.into(), change: sim::ClockChange::Step(-200_000) });
+    act(100, sim::Action::SetClock { target: A.into(), change: sim::ClockChange::Step(-200_000) });
     act(110, ask("new"));
     run.seek(Time(400_000));
     let broken = run.view().invariants[0].violation.clone().expect("the later write lost");

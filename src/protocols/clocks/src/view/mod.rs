@@ -61,7 +61,7 @@ impl ProtocolView for Clocks {
             MessageBody::Request { op, .. } => (MessageShape::Request, op.to_string()),
             MessageBody::Reply { outcome, .. } => (MessageShape::Reply, describe_outcome(outcome)),
         };
-        MessageDisplay { shape, kind: Self::kind(message), epoch: EPOCH, label, fields: state::fields(message) }
+        MessageDisplay { shape, kind: Self::message_kind(message), epoch: EPOCH, label, fields: state::fields(message) }
     }
 
     fn note_kind(note: &Note) -> EventKind {

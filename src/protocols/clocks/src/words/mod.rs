@@ -63,7 +63,7 @@ impl Describe for Clocks {
     }
 
     fn describe_message(_names: &Names, message: &Message) -> String {
-        let kind = Self::kind(message);
+        let kind = Self::message_kind(message);
         match &message.body {
             MessageBody::ReplicateWrites(writes) => match &**writes {
                 [only] => format!("{kind} {}", stamped(only)),

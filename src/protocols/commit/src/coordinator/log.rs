@@ -53,7 +53,7 @@ impl Coordinator {
         ctx: &mut Ctx<'_>,
     ) {
         let (is_replicated, led_before) = (self.cluster.is_replicated(), self.raft().is_leader());
-        for effect in ctx.within(|inner| input(&mut self.raft_process, inner)) {
+        for effect in ctx.run_nested(|inner| input(&mut self.raft_process, inner)) {
             match effect {
                 Effect::Write(write) => ctx.write(DiskWrite::Raft(write)),
                 Effect::Fsync => ctx.fsync(),

@@ -39,7 +39,7 @@ impl Replay {
                 }
             }
             EventKind::Wiped { .. } => (next, at) = (Halves::new(), self.crashed_at),
-            EventKind::FsyncSet { lies, .. } => {
+            EventKind::FsyncSet { is_lying: lies, .. } => {
                 self.fsync_lies = lies;
                 return;
             }

@@ -98,7 +98,7 @@ impl ProtocolView for Commit {
             Message::Vote { is_yes: false, .. } | Message::Redirect { .. } => MessageShape::Rejection,
             Message::Vote { .. } | Message::Decision { .. } | Message::Reply { .. } => MessageShape::Reply,
         };
-        MessageDisplay { shape, kind: Self::kind(message), epoch: 0, label: String::new(), fields: Vec::new() }
+        MessageDisplay { shape, kind: Self::message_kind(message), epoch: 0, label: String::new(), fields: Vec::new() }
     }
 
     fn note_kind(note: &Note) -> EventKind {

@@ -75,9 +75,11 @@ impl Describe for Commit {
             | Message::SagaStep(payment)
             | Message::Vote { payment, .. }
             | Message::Decision { payment, .. }
-            | Message::Inquiry(payment) => format!("“{}” for {}", Self::kind(message), describe_payment(payment)),
+            | Message::Inquiry(payment) => {
+                format!("“{}” for {}", Self::message_kind(message), describe_payment(payment))
+            }
             Message::Request { .. } | Message::Reply { .. } | Message::Redirect { .. } => {
-                Self::kind(message).to_owned()
+                Self::message_kind(message).to_owned()
             }
         }
     }

@@ -101,7 +101,7 @@ impl ProtocolView for Consumers {
             }
             _ => Vec::new(),
         };
-        MessageDisplay { shape, kind: Self::kind(message), epoch: 0, label: String::new(), fields }
+        MessageDisplay { shape, kind: Self::message_kind(message), epoch: 0, label: String::new(), fields }
     }
 
     fn note_kind(note: &Note) -> EventKind {

@@ -92,7 +92,7 @@ pub struct Violation {
 }
 
 impl InvariantMonitor {
-    pub fn new(population: u8, layout: ProcessIdLayout, config: Arc<CoordinationConfig>) -> Self {
+    pub fn new(process_count: u8, layout: ProcessIdLayout, config: Arc<CoordinationConfig>) -> Self {
         Self {
             reference_store: Store::default(),
             last_seen_ledger: LedgerState::default(),
@@ -101,7 +101,7 @@ impl InvariantMonitor {
             applied: vec![(0, false); usize::from(layout.server_count)],
             shop_stats: ShopStats::new(layout, &config),
             digests: ChunkedVec::default(),
-            observed: vec![Observed::default(); usize::from(population)],
+            observed: vec![Observed::default(); usize::from(process_count)],
             highest_issued: 0,
             highest_checked: 0,
             reported: Default::default(),
@@ -146,7 +146,7 @@ impl Monitor<CoordinationProcess> for InvariantMonitor {
         self.reported = reported;
     }
 
-    fn pauses(&mut self, at: Time, who: ProcessId, paused: bool, processes: &[Option<CoordinationProcess>]) {
+    fn on_pause_changed(&mut self, at: Time, who: ProcessId, paused: bool, processes: &[Option<CoordinationProcess>]) {
         self.shop_stats.pauses(at, who, paused, processes);
     }
 

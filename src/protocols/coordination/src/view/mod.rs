@@ -85,7 +85,7 @@ impl ProtocolView for Coordination {
             Message::Request(_) | Message::ForwardToLeader(_) | Message::LedgerRequest { .. } => MessageShape::Request,
             Message::NewPrice(_) | Message::ShopPageRequest(_) | Message::ZeroPriceSale => MessageShape::Request,
         };
-        MessageDisplay { shape, kind: Self::kind(message), epoch: 0, label: String::new(), fields: Vec::new() }
+        MessageDisplay { shape, kind: Self::message_kind(message), epoch: 0, label: String::new(), fields: Vec::new() }
     }
 
     fn note_kind(note: &Note) -> EventKind {
@@ -178,7 +178,7 @@ impl Coordination {
     /// Returns the time until a leader expires a silent session; `None` once it has proposed that.
     fn lease_left(&self, world: &World<Self>, leader: &Server, session: u64) -> Option<Span> {
         let (id, by_wall) = (leader.raft().id(), self.config.broken_rules.expire_by_client_clock);
-        let now = if by_wall { world.wall(id) } else { world.clock(id).0.cast_signed() };
+        let now = if by_wall { world.wall_clock_us(id) } else { world.clock(id).0.cast_signed() };
         Some(Span((leader.session_deadline(session)? - now).max(0).unsigned_abs()))
     }
 }

@@ -131,7 +131,7 @@ pub(super) fn message(message: &Message) -> String {
         Message::ShopPageResponse(_, price) => Some(format!("with the price {price}")),
         _ => None,
     };
-    let kind = Coordination::kind(message);
+    let kind = Coordination::message_kind(message);
     details.map_or_else(|| kind.to_owned(), |details| [kind, " ", &details].concat())
 }
 

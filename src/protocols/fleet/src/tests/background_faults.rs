@@ -40,7 +40,10 @@ fn a_share_link_omits_background_faults_and_replays_the_same_run() {
     first.act(Action::Crash(ProcessId(0).into())).unwrap();
     first.seek(END);
     let shared = first.scenario();
-    assert_eq!(shared.script.iter().map(|step| step.by).collect::<Vec<_>>(), [By::Reader, By::Lesson, By::Lesson]);
+    assert_eq!(
+        shared.script.iter().map(|step| step.by).collect::<Vec<_>>(),
+        [Initiator::Reader, Initiator::Lesson, Initiator::Lesson]
+    );
     assert_eq!(run(&shared).trace_hash(), first.trace_hash());
     assert!(figure(&first, "Call-outs") > 30, "the branch has the weather too");
 }

@@ -7,7 +7,7 @@ use model::Op;
 use model::scenario::Scheduled;
 use model::testing::{self, StandaloneConfig, figure};
 use model::view::scene::{SceneKind, SceneView};
-use sim::{Action, By, ProcessId, Time};
+use sim::{Action, Initiator, ProcessId, Time};
 
 use crate::command::resolve_move;
 use crate::{Fleet, FleetConfig, FleetLayout, Prices, RequiredMachines, SharedBy, SharedResource};
@@ -57,7 +57,7 @@ fn with_spares() -> FleetConfig {
 }
 
 fn on_day(day: u64, action: Action<Op>) -> Scheduled {
-    Scheduled { at: Time(day * 40_000), by: By::Lesson, action }
+    Scheduled { at: Time(day * 40_000), by: Initiator::Lesson, action }
 }
 
 fn run_with(mut scenario: Scenario, actions: impl IntoIterator<Item = Scheduled>) -> Run {

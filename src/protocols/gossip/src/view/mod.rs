@@ -66,7 +66,7 @@ impl ProtocolView for Gossip {
             Body::Nack { .. } => MessageShape::Rejection,
             Body::Gossip | Body::PushPull { .. } => MessageShape::Reply,
         };
-        MessageDisplay { shape, kind: Self::kind(packet), epoch: 0, label: String::new(), fields: Vec::new() }
+        MessageDisplay { shape, kind: Self::message_kind(packet), epoch: 0, label: String::new(), fields: Vec::new() }
     }
 
     fn note_kind(note: &Note) -> EventKind {

@@ -41,7 +41,7 @@ pub(super) fn view(system: &Gossip, timeline: &Timeline<Gossip>) -> GossipView {
 
 /// Returns the time of the first fault, or else the present.
 fn undisturbed_until(timeline: &Timeline<Gossip>) -> Time {
-    let faults = timeline.script().iter().filter(|step| step.action.does_harm());
+    let faults = timeline.script().iter().filter(|step| step.action.is_fault());
     faults.map(|fault| fault.at).fold(timeline.now(), Time::min)
 }
 

@@ -2,7 +2,7 @@
 
 use model::headline::{Headline, Narrate, Narration, NarrationContext, first_fitting_text, format_span};
 use model::words::{Describe as _, count_with_noun};
-use sim::{By, Event, EventKind, Span, Time, World};
+use sim::{Event, EventKind, Initiator, Span, Time, World};
 
 use crate::view::clusters;
 use crate::{Gossip, Note, Violation};
@@ -72,10 +72,10 @@ impl Narrate for Gossip {
         };
         let (few, many) = (from.min(to), others(from.max(to)));
         (few > 1).then(|| match (by, is_one_way) {
-            (By::Reader, true) => format!("You cut one direction: {to} nodes no longer hear {}.", others(from)),
-            (By::Lesson, true) => format!("One direction is cut: {to} nodes no longer hear {}.", others(from)),
-            (By::Reader, false) => format!("You cut {few} nodes off from {many}."),
-            (By::Lesson, false) => format!("{few} nodes are cut off from {many}."),
+            (Initiator::Reader, true) => format!("You cut one direction: {to} nodes no longer hear {}.", others(from)),
+            (Initiator::Lesson, true) => format!("One direction is cut: {to} nodes no longer hear {}.", others(from)),
+            (Initiator::Reader, false) => format!("You cut {few} nodes off from {many}."),
+            (Initiator::Lesson, false) => format!("{few} nodes are cut off from {many}."),
         })
     }
 

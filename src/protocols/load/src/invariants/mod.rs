@@ -209,7 +209,7 @@ impl Monitor<LoadProcess> for InvariantMonitor {
         });
     }
 
-    fn waits(&mut self, at: Time, who: ProcessId, message: &Message, waits: bool) {
+    fn on_inbox_changed(&mut self, at: Time, who: ProcessId, message: &Message, waits: bool) {
         if matches!(message, Message::Call { .. }) {
             self.meters.advance_to(at);
             self.meters.hold(at, who.index(), waits);

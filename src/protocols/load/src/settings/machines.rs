@@ -2,7 +2,7 @@
 
 use model::scenario::{CheckResult, Scenario};
 use model::settings::{Dial, Setting};
-use sim::{Action, By, ProcessId, Target};
+use sim::{Action, Initiator, ProcessId, Target};
 
 use crate::LoadConfig;
 
@@ -17,7 +17,7 @@ pub(super) fn dial(load: &LoadConfig, scenario: &Scenario) -> Option<Setting> {
         && load.workload.initial_nodes_in_use.is_none()
         && scenario.network.links.is_empty()
         && scenario.clients.iter().all(|client| client.linked_servers.is_empty())
-        && scenario.script.iter().all(|act| act.by == By::Reader);
+        && scenario.script.iter().all(|act| act.by == Initiator::Reader);
     (alike && scenario.nodes.len() <= MACHINES_MAX.into()).then(|| Setting {
         key: "load.machines".to_owned(),
         label: "Machines".to_owned(),

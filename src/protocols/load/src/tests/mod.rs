@@ -17,7 +17,7 @@ use model::Op;
 use model::chart::{LatencyHistogram, Metrics, WindowCounts};
 use model::scenario::Scheduled;
 use model::testing::{self, StandaloneConfig, action_at, broken_invariants, figure};
-use sim::{Action, Latency, Network, ProcessId, Quality, Share, Span, Time};
+use sim::{Action, Latency, LinkQuality, Network, ProcessId, Share, Span, Time};
 
 use crate::{CallConfig, Load, LoadConfig, ServiceTime, Tier, Workload};
 
@@ -44,7 +44,7 @@ fn scenario(tiers: &[(usize, Tier)], workload: Workload, until: u64) -> Scenario
         next += count;
     }
     let quality =
-        Quality { latency: Latency::Fixed(Span(1)), loss: Share(0), duplication: Share(0), reordering: Share(0) };
+        LinkQuality { latency: Latency::Fixed(Span(1)), loss: Share(0), duplication: Share(0), reordering: Share(0) };
     let nodes = (0..next).map(|n| format!("N{n}"));
     let protocol = StandaloneConfig(LoadConfig { workload, tiers: placed, ..LoadConfig::default() });
     Scenario {

@@ -70,10 +70,10 @@ fn spares_join_once_they_have_started_unless_the_control_plane_has_died_too() {
 fn spares_join_although_messages_are_lost_and_the_control_plane_restarts() {
     for seed in 0..20 {
         let mut scenario = Scenario { seed, ..zones(20, 1_000_000, 1) };
-        let change = Some(sim::Change { loss: Some(Share(150_000)), ..sim::Change::default() });
+        let change = Some(sim::LinkOverride { loss: Some(Share(150_000)), ..sim::LinkOverride::default() });
         let control = || node(9).into();
         scenario.script = vec![
-            action_at(0, Action::Shape { from: Some(control()), to: None, both: true, change }),
+            action_at(0, Action::Shape { from: Some(control()), to: None, both_ways: true, change }),
             action_at(9_000, Action::Crash(control())),
             action_at(11_000, Action::Restart(control())),
         ];

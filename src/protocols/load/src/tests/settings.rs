@@ -1,7 +1,7 @@
 //! Dials, validation and warnings.
 
 use model::dials;
-use sim::By;
+use sim::Initiator;
 
 use super::*;
 use crate::{RateChange, SlowNode};
@@ -93,7 +93,7 @@ fn risky_settings_produce_warnings() {
 fn resizing_identical_machines_keeps_the_clients_scripted_requests() {
     let tier = Tier { overhead_per_peer: millis(1), ..Tier::default() };
     let mut lab = scenario(&[(2, tier)], Workload::default(), 10);
-    let done = |action| Scheduled { at: Time(5), by: By::Reader, action };
+    let done = |action| Scheduled { at: Time(5), by: Initiator::Reader, action };
     let asked = |client| done(set(0, node(client), "rate", "7").action);
     lab.script = vec![done(Action::Crash(node(1).into())), asked(2)];
     for (count, can) in [(31, 25), (1, 100)] {

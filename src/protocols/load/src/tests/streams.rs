@@ -46,7 +46,8 @@ fn messages_are_drawn_individually_whenever_the_rate_is_low() {
 fn a_stream_shows_its_latest_lost_message() {
     let mut scenario = ten(2_000);
     let ends = [node(0), node(10)].map(sim::Target::from);
-    scenario.script = vec![action_at(9_000, Action::Cut { from: ends[0].clone(), to: ends[1].clone(), both: true })];
+    scenario.script =
+        vec![action_at(9_000, Action::Cut { from: ends[0].clone(), to: ends[1].clone(), both_ways: true })];
     let view = run(&scenario).view();
     assert!(view.lost_messages.len() <= 2, "{} losses", view.lost_messages.len());
     assert!(!view.lost_messages.is_empty());

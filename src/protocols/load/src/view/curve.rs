@@ -4,7 +4,7 @@ use model::chart::{LatencyHistogram, METRICS_WINDOW, MOVING_AVERAGE_WINDOWS, Win
 use model::collections::chunked::ChunkedVec;
 use model::op::Op;
 use model::view::scene::curve::{CurveView, Disturbance, Measurement, Trial};
-use sim::{Action, Digest, Latency, ProcessId, Quality, Share, Span, Time, Timeline};
+use sim::{Action, Digest, Latency, LinkQuality, ProcessId, Share, Span, Time, Timeline};
 
 use super::measured::per_second;
 use crate::command::Command;
@@ -55,7 +55,8 @@ pub(super) fn view(load: &Load, timeline: &Timeline<Load>) -> Option<CurveView> 
     let disturbance = disturbance.filter(|(at, _)| *at <= now).map(|(_, kind)| kind);
     let is_plain = is_plain(config, tier) && disturbance != Some(Disturbance::Reconfigured);
     let client = ProcessId(load.node_count);
-    let round_trip = |node: ProcessId| Some(delay(world.quality(client, node))? + delay(world.quality(node, client))?);
+    let round_trip =
+        |node: ProcessId| Some(delay(world.link_quality(client, node))? + delay(world.link_quality(node, client))?);
     let calls = &config.workload.call_config;
     let mut queues = super::queue::view(load, world);
     // A trial has its own utilisation, which that of the last moments would seem to contradict.
@@ -92,7 +93,7 @@ fn disturbance_by(load: &Load, action: &Action<Op>) -> Option<Disturbance> {
     match command(load, action) {
         Some(Command::Rate(_)) => None,
         Some(_) => Some(Disturbance::Reconfigured),
-        None => action.does_harm().then_some(Disturbance::Fault),
+        None => action.is_fault().then_some(Disturbance::Fault),
     }
 }
 
@@ -170,7 +171,7 @@ fn is_mmc(config: &LoadConfig, tier: &Tier) -> bool {
 }
 
 /// Returns a link's mean delay, if it delivers each message once and after about that long.
-fn delay(link: Quality) -> Option<Span> {
+fn delay(link: LinkQuality) -> Option<Span> {
     match link.latency {
         _ if [link.loss, link.duplication, link.reordering] != [Share(0); 3] => None,
         Latency::Fixed(span) => Some(span),

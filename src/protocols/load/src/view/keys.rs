@@ -168,7 +168,7 @@ fn homes(run: &Measured<'_>, hot_percent: u32, placed_at: Time) -> Vec<KeyHome> 
     let (rate, copies) = (run.client.requests_per_second, homes.iter().filter(|home| home.has_hot_key).count() as u32);
     for home in homes.iter_mut().filter(|home| run.is_unresponsive(home.load.id) || windows == 0) {
         let hot = if home.has_hot_key { hot_percent / copies } else { 0 };
-        home.load.calls = rate * (hot + (100 - hot_percent) * home.keys() / key_count) / 100;
+        home.load.calls = rate * (hot + (100 - hot_percent) * home.key_count() / key_count) / 100;
     }
     homes
 }

@@ -95,14 +95,14 @@ impl ProtocolView for Load {
     }
 
     fn message_display(&self, message: &Message) -> MessageDisplay {
-        let shape = match Self::kind(message) {
+        let shape = match Self::message_kind(message) {
             "answer" | "status" => MessageShape::Reply,
             "refusal" | "failure" => MessageShape::Rejection,
             _ => MessageShape::Request,
         };
         MessageDisplay {
             shape,
-            kind: Self::kind(message),
+            kind: Self::message_kind(message),
             epoch: message.sender_tier().into(),
             label: message.request_id().map_or_else(String::new, |request| request.sequence.to_string()),
             fields: state::fields(message),
@@ -172,7 +172,7 @@ impl AggregatedTraffic<Self> for Load {
 
     /// Uses the clients' rates, which are stable for seconds, instead of the messages in flight.
     fn is_drawn_as_streams(&self, running: ProcessLookup<'_, '_, Self>) -> bool {
-        let clients = (self.node_count..self.population()).filter_map(|id| running(ProcessId(id))?.client());
+        let clients = (self.node_count..self.process_count()).filter_map(|id| running(ProcessId(id))?.client());
         clients.map(|client| client.requests_per_second).sum::<u32>() >= FLOOD_RATE
     }
 

@@ -113,7 +113,7 @@ impl Moment<'_> {
             totals: flows.totals,
         };
         let callers =
-            (0..self.load.population()).map(ProcessId).filter(|id| config.tier_of(*id) == index.checked_sub(1));
+            (0..self.load.process_count()).map(ProcessId).filter(|id| config.tier_of(*id) == index.checked_sub(1));
         for caller in callers.filter_map(|id| self.world.process(id)?.caller()) {
             view.has_retries |= caller.config.max_retries > 0;
             view.is_breaker_open |= caller.breaker.is_tripped();

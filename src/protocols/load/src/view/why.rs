@@ -5,7 +5,7 @@
 use model::headline::{Causes, ExplainCauses, KeyCauses, NarrationContext};
 use model::past::PastEvents;
 use model::view::CauseLink;
-use sim::{EventId, EventKind as Kind, Loss, ProcessId, Time, World};
+use sim::{DropReason, EventId, EventKind as Kind, ProcessId, Time, World};
 
 use crate::message::{CallId, CallResult, Message};
 use crate::note::CallFailure;
@@ -133,7 +133,7 @@ const LOOKBACK_MAX: usize = 5_000;
 fn last_lost_message(past: &PastEvents<'_, Load>, fired: &Event, who: ProcessId) -> Option<EventId> {
     let of_mine = |event: &&Event| match event.kind {
         // A drop at a full inbox is blamed on the fault that pauses or slows the receiver.
-        Kind::Dropped { loss: Loss::NoLink | Loss::InboxFull, .. } => false,
+        Kind::Dropped { reason: DropReason::NoLink | DropReason::InboxFull, .. } => false,
         Kind::Dropped { from, to, .. } => from == who || to == who,
         _ => false,
     };

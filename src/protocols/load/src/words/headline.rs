@@ -8,7 +8,7 @@ use model::headline::{
 use model::op::{Op, Outcome};
 use model::system::System as _;
 use model::words::{Describe as _, with_commas};
-use sim::{By, Event, EventKind as Kind, ProcessId, Span, Time, World};
+use sim::{Event, EventKind as Kind, Initiator, ProcessId, Span, Time, World};
 
 use super::{CallFailure, CallResult, Message, Note, Violation};
 use crate::Load;
@@ -88,10 +88,10 @@ impl Narrate for Load {
         let zone = &config.zones[config.zone_of(event.process?)?];
         let failing = Time::ZERO + zone.fails_at?;
         match event.kind {
-            Kind::Crashed { by: By::Lesson, .. } if event.at == failing => {
+            Kind::Crashed { by: Initiator::Lesson, .. } if event.at == failing => {
                 Some(format!("The whole {} zone goes down.", zone.name))
             }
-            Kind::Restarted { by: By::Lesson } if event.at == failing + zone.outage_duration? => {
+            Kind::Restarted { by: Initiator::Lesson } if event.at == failing + zone.outage_duration? => {
                 Some(format!("The {} zone is back.", zone.name))
             }
             _ => None,

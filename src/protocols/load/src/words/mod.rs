@@ -89,11 +89,11 @@ impl Describe for Load {
     }
 
     fn describe_message(names: &Names, message: &Message) -> String {
-        let Some(request) = message.request_id() else { return Self::kind(message).to_owned() };
+        let Some(request) = message.request_id() else { return Self::message_kind(message).to_owned() };
         let of = format!("for request {} of {}", request.sequence, names.of(request.client));
         match message {
-            Message::Call { attempt: 2.., .. } => format!("another {} {of}", Self::kind(message)),
-            _ => format!("{} {of}", Self::kind(message)),
+            Message::Call { attempt: 2.., .. } => format!("another {} {of}", Self::message_kind(message)),
+            _ => format!("{} {of}", Self::message_kind(message)),
         }
     }
 

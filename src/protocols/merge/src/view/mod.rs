@@ -60,7 +60,7 @@ impl ProtocolView for Merge {
             Message::Request { .. } => (MessageShape::Request, String::new()),
             Message::StateAck { .. } | Message::Reply { .. } => (MessageShape::Ack, String::new()),
         };
-        MessageDisplay { shape, kind: Self::kind(message), epoch: 0, label, fields: Vec::new() }
+        MessageDisplay { shape, kind: Self::message_kind(message), epoch: 0, label, fields: Vec::new() }
     }
 
     fn note_kind(note: &Note) -> EventKind {

@@ -2,7 +2,8 @@
 
 use model::op::Op;
 use model::view::scene::{
-    CounterReplica, CounterUpdate, CounterView, ItemState, ListCell, ListReplica, ListView, Move, Received, SceneView,
+    CounterReplica, CounterUpdate, CounterView, IncomingState, ItemState, ListCell, ListReplica, ListView, Move,
+    SceneView,
 };
 use model::words::Names;
 use sim::{Event, EventKind, ProcessId, Timeline, World};
@@ -49,7 +50,7 @@ fn received<T>(
     timeline: &Timeline<Merge>,
     id: ProcessId,
     content: impl Fn(ProcessId, &CrdtState, Option<i64>) -> T,
-) -> Option<Received<T>> {
+) -> Option<IncomingState<T>> {
     let (trace, world) = (timeline.trace(), timeline.world());
     let flights = world.in_flight().filter(|flight| flight.to == id && !world.is_cut(flight.from, id));
     let in_flight = flights.filter_map(|flight| Some((flight.from, state_in(&flight.message)?, true))).last();
@@ -64,7 +65,7 @@ fn received<T>(
     let (from, (state, increment), is_in_flight) = all.next()?;
     let updates = |state: &CrdtState| state.version_vector[from.index()];
     let is_repeat = all.any(|(other, (earlier, _), _)| other == from && updates(earlier) == updates(state));
-    Some(Received { from, content: content(from, state, increment), is_in_flight, is_repeat })
+    Some(IncomingState { from, content: content(from, state, increment), is_in_flight, is_repeat })
 }
 
 /// Returns the sender of the latest acknowledgment to a replica that was lost since the replica's own latest update.

@@ -54,7 +54,7 @@ impl Describe for Merge {
             Message::FullState { visitor_increment: Some(more), .. } => format!("the news of {more} more"),
             Message::Request { op, .. } => Self::describe_custom_op(op)
                 .map_or_else(|| format!("request {op}"), |task| format!("a request to {task}")),
-            _ => Self::kind(message).to_owned(),
+            _ => Self::message_kind(message).to_owned(),
         }
     }
 

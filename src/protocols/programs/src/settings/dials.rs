@@ -2,7 +2,7 @@
 
 use model::scenario::{CheckResult, SPAN_MAX, Scenario, TIMER_INTERVAL_MIN};
 use model::settings::{Dial, RULES_HEADING, Setting};
-use sim::{Action, By, Span, Time};
+use sim::{Action, Initiator, Span, Time};
 
 use crate::{ProgramsConfig, ServiceConfig};
 
@@ -73,7 +73,8 @@ pub(super) fn set_outages(scenario: &mut Scenario, value: &str) -> CheckResult {
     }
     // Insertion sort: the script is nearly sorted, and this keeps the library's sort out of the page's bundle.
     for mut nth in 1..scenario.script.len() {
-        let key = |nth: usize, scenario: &Scenario| (scenario.script[nth].at, scenario.script[nth].by == By::Reader);
+        let key =
+            |nth: usize, scenario: &Scenario| (scenario.script[nth].at, scenario.script[nth].by == Initiator::Reader);
         while nth > 0 && key(nth, scenario) < key(nth - 1, scenario) {
             scenario.script.swap(nth, nth - 1);
             nth -= 1;
@@ -85,7 +86,7 @@ pub(super) fn set_outages(scenario: &mut Scenario, value: &str) -> CheckResult {
 /// Returns, for each of the lesson's crashes that has a restart, the crash's time and the restart's index in the
 /// script.
 fn outages(scenario: &Scenario) -> Vec<(Time, usize)> {
-    let steps = || scenario.script.iter().enumerate().filter(|(_, step)| step.by == By::Lesson);
+    let steps = || scenario.script.iter().enumerate().filter(|(_, step)| step.by == Initiator::Lesson);
     let outage = |(nth, crash): (usize, &model::scenario::Scheduled)| {
         let Action::Crash(who) = &crash.action else { return None };
         let restarts = |action: &Action<model::Op>| matches!(action, Action::Restart(other) if other == who);

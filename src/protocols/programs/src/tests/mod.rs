@@ -8,7 +8,7 @@ mod service;
 use model::scenario::ClientConfig;
 use model::system::System as _;
 use model::testing::{self, Harness, StandaloneConfig};
-use sim::{Latency, Network, ProcessId, Quality, Span, Time};
+use sim::{Latency, LinkQuality, Network, ProcessId, Span, Time};
 
 use super::{ProgramVersion, Programs, ProgramsConfig, ServiceConfig};
 
@@ -40,7 +40,7 @@ fn scenario(programs: &[&str], every: Span, change: impl FnOnce(&mut ProgramsCon
         ..ProgramsConfig::default()
     };
     change(&mut config);
-    let quality = Quality { latency: Latency::Uniform(Span(1_000), Span(9_000)), ..Network::default().quality };
+    let quality = LinkQuality { latency: Latency::Uniform(Span(1_000), Span(9_000)), ..Network::default().quality };
     let nodes = config.services.iter().map(|service| service.name.clone()).chain(["DB".to_owned()]).collect::<Vec<_>>();
     Scenario {
         network: Network { quality, links: Vec::new() },

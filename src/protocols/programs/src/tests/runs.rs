@@ -1,7 +1,7 @@
 use model::rng::SeededRng;
 use model::scenario::Scheduled;
 use model::{dials, testing};
-use sim::{Action, By, ProcessId, Span, Time};
+use sim::{Action, Initiator, ProcessId, Span, Time};
 
 use super::{figures, lines, scenario};
 use crate::Isolation;
@@ -82,13 +82,16 @@ fn the_length_of_outages_moves_the_lessons_restarts_alone() {
     let step = |ms: u64, by, action| Scheduled { at: Time(ms * 1_000), by, action };
     let (first, second) = (ProcessId(0), ProcessId(1));
     scenario.script = vec![
-        step(100, By::Lesson, Action::Crash(first.into())),
-        step(200, By::Lesson, Action::Restart(first.into())),
-        step(300, By::Reader, Action::Crash(second.into())),
-        step(400, By::Reader, Action::Restart(second.into())),
+        step(100, Initiator::Lesson, Action::Crash(first.into())),
+        step(200, Initiator::Lesson, Action::Restart(first.into())),
+        step(300, Initiator::Reader, Action::Crash(second.into())),
+        step(400, Initiator::Reader, Action::Restart(second.into())),
     ];
     dials::set(&mut scenario, "programs.outage", "250ms").unwrap();
     let moments: Vec<_> = scenario.script.iter().map(|step| (step.at.0 / 1_000, step.by)).collect();
-    assert_eq!(moments, [(100, By::Lesson), (300, By::Reader), (350, By::Lesson), (400, By::Reader)]);
+    assert_eq!(
+        moments,
+        [(100, Initiator::Lesson), (300, Initiator::Reader), (350, Initiator::Lesson), (400, Initiator::Reader)]
+    );
     assert!(dials::set(&mut scenario, "programs.outage", "long").is_err());
 }

@@ -96,7 +96,7 @@ impl ProtocolView for Programs {
             Message::Response { .. } | Message::Ack(_) => (MessageShape::Ack, None),
         };
         let label = order.map_or_else(String::new, |order| format!("order {order}"));
-        MessageDisplay { shape, kind: Self::kind(message), epoch: 0, label, fields: Vec::new() }
+        MessageDisplay { shape, kind: Self::message_kind(message), epoch: 0, label, fields: Vec::new() }
     }
 
     fn note_kind(note: &Note) -> EventKind {

@@ -5,7 +5,7 @@
 use model::headline::{Causes, ExplainCauses, KeyCauses, NarrationContext};
 use model::past::PastEvents;
 use model::view::CauseLink;
-use sim::{EventId, EventKind as Kind, Loss, ProcessId, Span};
+use sim::{DropReason, EventId, EventKind as Kind, ProcessId, Span};
 
 use crate::language::{Name, TableStatement};
 use crate::message::{Failure, Response, RowAccess};
@@ -165,10 +165,10 @@ fn blocked_consumer<'a>(
     let since = redelivery.at - scene.protocol.code.config.redelivery_timeout;
     let recent = || scene.past.events_since(since, redelivery);
     let undelivered = recent().find(|event| match event.kind {
-        Kind::Dropped { from, to, loss, .. } => {
-            from == consumer || (to == consumer && matches!(loss, Loss::SentIntoCut | Loss::CutInFlight))
+        Kind::Dropped { from, to, reason: loss, .. } => {
+            from == consumer || (to == consumer && matches!(loss, DropReason::SentIntoCut | DropReason::CutInFlight))
         }
-        Kind::Waits { from, .. } => from == consumer,
+        Kind::Queued { from, .. } => from == consumer,
         _ => false,
     })?;
     let crash = recent().find(|event| event.process == Some(consumer) && matches!(event.kind, Kind::Crashed { .. }));

@@ -118,8 +118,8 @@ impl Describe for Programs {
                 request: Request::RunProgram(order, _) | Request::Statement(_, Statement::Enqueue(_, order)),
                 ..
             }
-            | Message::DeliverQueued(_, order) => format!("{} for order {}", Self::kind(message), order.number),
-            _ => Self::kind(message).to_owned(),
+            | Message::DeliverQueued(_, order) => format!("{} for order {}", Self::message_kind(message), order.number),
+            _ => Self::message_kind(message).to_owned(),
         }
     }
 

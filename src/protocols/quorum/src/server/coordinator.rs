@@ -172,7 +172,7 @@ impl Server {
         let timestamp =
             |wall_clock_us, issued_by| VersionClock::Timestamp(Timestamp { wall_clock_us, issued_by, op_id: id });
         let clock = match self.config.versioning {
-            Versioning::LwwCoordinatorClock => timestamp(ctx.wall(), self.id),
+            Versioning::LwwCoordinatorClock => timestamp(ctx.wall_clock_us(), self.id),
             Versioning::LwwClientClock => timestamp(wall, id.client),
             Versioning::VersionVectors => {
                 let mut vector = context;

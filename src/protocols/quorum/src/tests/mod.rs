@@ -10,7 +10,7 @@ use model::collections::vector::VersionVector;
 use model::op::{Op, Outcome};
 use model::process::RoleHandler as _;
 use model::testing::{self, A, B, C, get, put};
-use sim::{Chance, Effect, OpId, Span, Time};
+use sim::{Effect, KeyedRng, OpId, Span, Time};
 
 use super::*;
 use crate::merkle::MerkleNode;
@@ -40,7 +40,7 @@ impl Harness {
 
     fn step(&mut self, act: impl FnOnce(&mut Server, &mut Ctx<'_>)) -> StepEffects {
         let (id, mut effects) = (self.server.id(), Vec::new());
-        act(&mut self.server, &mut Ctx::new(id, self.now, self.now, Chance::new(1), &mut effects));
+        act(&mut self.server, &mut Ctx::new(id, self.now, self.now, KeyedRng::new(1), &mut effects));
         let mut unsynced = Vec::new();
         testing::apply_disk_writes::<QuorumProcess>(&effects, &mut self.disk, &mut unsynced, true);
         assert!(unsynced.is_empty(), "all is on disk after a step");

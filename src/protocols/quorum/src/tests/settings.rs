@@ -49,7 +49,7 @@ fn invalid_settings_are_rejected_with_a_reason() {
 fn admin_commands_are_refused() {
     let mut operated = scenario(QuorumConfig::default());
     let action = Action::Request { to: Target::Process(ProcessId(0)), op: Op::Admin(Admin::CompactLog) };
-    operated.script = vec![Scheduled { at: Time::ZERO, by: sim::By::Lesson, action: action.clone() }];
+    operated.script = vec![Scheduled { at: Time::ZERO, by: sim::Initiator::Lesson, action: action.clone() }];
     let refused = operated.validate().expect_err("nobody operates the store");
     assert!(refused.problem.contains("an operator can ask for nothing"), "{refused}");
     // A reader who tries anyway sees a refusal.

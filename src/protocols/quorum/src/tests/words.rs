@@ -127,7 +127,7 @@ fn every_message_reads_as_a_phrase_and_has_a_kind_that_an_author_can_name() {
             wants_reply: true,
         },
     ];
-    let mut kinds: Vec<&str> = messages.iter().map(<Quorum as Protocol>::kind).collect();
+    let mut kinds: Vec<&str> = messages.iter().map(<Quorum as Protocol>::message_kind).collect();
     kinds.dedup();
     assert_eq!(kinds, Quorum::DESCRIPTOR.message_kinds);
     for message in &messages {

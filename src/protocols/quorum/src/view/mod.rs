@@ -80,7 +80,7 @@ impl ProtocolView for Quorum {
             Message::MerkleDigests { .. } => (MessageShape::Heartbeat, None),
             Message::SyncDifferingKeys { rows, .. } => (MessageShape::Entries(vec![0; rows.len().min(8)]), None),
         };
-        let (kind, fields) = (Self::kind(message), state::fields(self, message));
+        let (kind, fields) = (Self::message_kind(message), state::fields(self, message));
         MessageDisplay { shape, kind, epoch: 0, label: label.unwrap_or_default(), fields }
     }
 

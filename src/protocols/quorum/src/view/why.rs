@@ -87,7 +87,7 @@ fn why_timed_out(
         _ => false,
     };
     let is_held_up = |event: &&Event| match event.kind {
-        Kind::Dropped { sent, .. } | Kind::Waits { sent, .. } | Kind::Delayed { sent, .. } => is_wanted(sent),
+        Kind::Dropped { sent, .. } | Kind::Queued { sent, .. } | Kind::Delayed { sent, .. } => is_wanted(sent),
         _ => false,
     };
     let found = past.events_since(since, fired).find(is_held_up);

@@ -114,7 +114,7 @@ impl Describe for Quorum {
     }
 
     fn describe_message(names: &Names, message: &Message) -> String {
-        let kind = Self::kind(message);
+        let kind = Self::message_kind(message);
         match message {
             Message::Request { op, .. } => format!("{kind} {op}"),
             Message::Reply { outcome, .. } => format!("{kind} {}", describe_outcome(outcome)),

@@ -147,7 +147,7 @@ impl RoleHandler<RaftProcess> for Server {
             Admin::AddLearner(_) | Admin::AddVoter(_) | Admin::Remove(_) | Admin::Reconfigure(_) => {
                 self.begin_change(&admin, ctx)
             }
-            // [`sim::Protocol::meant`] resolves roles before a server sees the request.
+            // [`sim::Protocol::resolve_roles`] resolves roles before a server sees the request.
             Admin::TargetedByRole(..) => Ok(()),
         };
         if let Err(why) = done {

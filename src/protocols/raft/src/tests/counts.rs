@@ -29,7 +29,7 @@ fn the_members_are_the_leaders_and_every_count_supports_its_sentence() {
                 Admin::Remove(id),
                 Admin::Reconfigure(rng.random_nodes(5)),
             ];
-            let to = Target::Role { role: "leader".to_owned(), nth: 0 };
+            let to = Target::Role { role: "leader".to_owned(), index: 0 };
             scenario.script.push(action_at(500 * nth, Action::Request { to, op: Op::Admin(rng.choose(&commands)) }));
         }
         random_outages(&mut scenario, seed, 9_000);

@@ -227,7 +227,7 @@ fn the_scenario_can_give_a_server_its_disk() {
     let given = InitialDisk { server: B, term: 4, voted_for: Some(C), log_entry_terms: vec![1, 1, 4] };
     let config = Arc::new(RaftConfig { initial_disks: vec![given], ..RaftConfig::default() });
     let raft = Raft { server_count: 3, clients: Vec::new(), config };
-    let disk = raft.disk(B);
+    let disk = raft.initial_disk(B);
     assert_eq!((disk.term, disk.voted_for, disk.log.last_position()), (4, Some(C), LogPosition { term: 4, index: 3 }));
-    assert_eq!(raft.disk(A), PersistentState::default());
+    assert_eq!(raft.initial_disk(A), PersistentState::default());
 }

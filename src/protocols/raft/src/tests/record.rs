@@ -12,8 +12,8 @@ use model::simulation::Simulation;
 use model::testing::{self, StandaloneConfig};
 use model::view::{ARROWS_MAX, Arrow, ArrowEnd, Diagram, EventKind, PartitionAvailability, Verdict};
 use sim::{
-    Action, By, Chance, Change, EventId, EventKind as Kind, Latency, MsgId, Pick, ProcessId, Purpose, Quality, Share,
-    Span, Target, Time,
+    Action, DrawPurpose, EventId, EventKind as Kind, Initiator, KeyedRng, Latency, LinkOverride, LinkQuality,
+    MessageSelector, MsgId, ProcessId, Share, Span, Target, Time,
 };
 
 use crate::membership::QuorumSizeRule;
@@ -24,11 +24,11 @@ const SEEDS: core::ops::Range<u64> = 0..6;
 
 /// Everything that can be done to a run, at random.
 fn faults(seed: u64) -> Vec<Scheduled> {
-    let chance = Chance::new(seed);
-    let draw = |nth: u32, of: u64| sim::draw::scale(chance.bits(Purpose::Fault, 0, Time::ZERO, nth), of);
+    let chance = KeyedRng::new(seed);
+    let draw = |nth: u32, of: u64| sim::rng::scale(chance.bits(DrawPurpose::Fault, 0, Time::ZERO, nth), of);
     let server = |number: u64| Target::Process(ProcessId(u8::try_from(number).unwrap()));
-    let leader = || Target::Role { role: "leader".into(), nth: 0 };
-    let any = || Pick::Fitting { kind: None, from: None, to: None, nth: 0 };
+    let leader = || Target::Role { role: "leader".into(), index: 0 };
+    let any = || MessageSelector::Matching { kind: None, from: None, to: None, index: 0 };
     let mut script = Vec::new();
     let (mut at, mut nth) = (Time::ZERO, 0);
     loop {
@@ -45,13 +45,13 @@ fn faults(seed: u64) -> Vec<Scheduled> {
                 groups: [vec![0, 1], vec![2, 3, 4]].map(|s| s.into_iter().map(server).collect()).into(),
             },
             5 => Action::Isolate(leader()),
-            6 | 7 if a != b => Action::Cut { from: server(a), to: server(b), both: draw(nth + 4, 2) == 0 },
+            6 | 7 if a != b => Action::Cut { from: server(a), to: server(b), both_ways: draw(nth + 4, 2) == 0 },
             8 | 9 => Action::HealAll,
-            10 | 11 => Action::DelayMessage { pick: any(), by: Span::from_millis(draw(nth + 4, 900)) },
+            10 | 11 => Action::DelayMessage { selector: any(), delay: Span::from_millis(draw(nth + 4, 900)) },
             12 | 13 => Action::DuplicateMessage(any()),
             14 => Action::Pause(leader()),
             15 | 16 => Action::Resume(server(a)),
-            17 => Action::Slow { who: server(a), times: u16::try_from(draw(nth + 4, 3) * 20).unwrap() },
+            17 => Action::Slow { target: server(a), ms_per_input: u16::try_from(draw(nth + 4, 3) * 20).unwrap() },
             18 => Action::DropMessage(any()),
             19 => Action::Wipe(server(a)),
             20 => {
@@ -60,7 +60,7 @@ fn faults(seed: u64) -> Vec<Scheduled> {
             }
             _ => Action::Request { to: leader(), op: Op::Admin(Admin::Reconfigure((0..5).map(ProcessId).collect())) },
         };
-        script.push(Scheduled { at, by: By::Lesson, action });
+        script.push(Scheduled { at, by: Initiator::Lesson, action });
         nth += 8;
     }
 }
@@ -88,7 +88,7 @@ fn naive_arrows(run: &Simulation<Raft>, from: Time, to: Time) -> Vec<(EventId, M
         let mut end = |of: MsgId, how| arrows.iter_mut().find(|(_, id, _)| *id == of).unwrap().2 = how;
         match &event.kind {
             Kind::Delayed { id, due, .. } => end(*id, ArrowEnd::InFlight(*due)),
-            Kind::Delivered { id, .. } | Kind::Waits { id, .. } => end(*id, ArrowEnd::Arrived(event.id, event.at)),
+            Kind::Delivered { id, .. } | Kind::Queued { id, .. } => end(*id, ArrowEnd::Arrived(event.id, event.at)),
             Kind::Dropped { id, .. } => end(*id, ArrowEnd::Lost(event.id, event.at)),
             Kind::Sent { id, due, .. } => arrows.push((event.id, *id, ArrowEnd::InFlight(*due))),
             Kind::Duplicated { copy, sent, due, .. } => arrows.push((*sent, *copy, ArrowEnd::InFlight(*due))),
@@ -349,11 +349,11 @@ fn a_store_shows_what_is_applied_and_what_would_be() {
 #[test]
 fn a_link_shows_what_somebody_changed_until_it_is_as_at_first() {
     let (a, b) = (ProcessId(0), ProcessId(1));
-    let slow = Change { latency: Some(Latency::Fixed(Span::from_millis(80))), ..Change::default() };
+    let slow = LinkOverride { latency: Some(Latency::Fixed(Span::from_millis(80))), ..LinkOverride::default() };
     let shape = |at: u64, change| Scheduled {
         at: Time(at),
-        by: By::Lesson,
-        action: Action::Shape { from: Some(a.into()), to: Some(b.into()), both: false, change },
+        by: Initiator::Lesson,
+        action: Action::Shape { from: Some(a.into()), to: Some(b.into()), both_ways: false, change },
     };
     let mut run = run_of(1, vec![shape(100_000, Some(slow)), shape(200_000, None)], |_| {});
     for (at, expected) in [(50_000, None), (150_000, Some(slow)), (250_000, None)] {
@@ -365,7 +365,7 @@ fn a_link_shows_what_somebody_changed_until_it_is_as_at_first() {
             (expected, None),
             "at {at}"
         );
-        let Quality { latency, .. } = run.timeline().world().quality(a, b);
+        let LinkQuality { latency, .. } = run.timeline().world().link_quality(a, b);
         assert_eq!(latency == Latency::Fixed(Span::from_millis(80)), expected.is_some());
     }
 }

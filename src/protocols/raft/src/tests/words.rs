@@ -188,7 +188,7 @@ fn every_message_is_described_and_has_a_kind() {
     messages.extend(answers.map(|answer| Message::AppendResponse { term, result: answer, heartbeat_round: round }));
     for example in &messages {
         reads(&Raft::describe_message(&names(), example));
-        reads(<Raft as Protocol>::kind(example));
+        reads(<Raft as Protocol>::message_kind(example));
     }
 }
 

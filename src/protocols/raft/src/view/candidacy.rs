@@ -2,7 +2,7 @@
 
 use model::collections::members::Members;
 use model::past::PastEvents;
-use sim::{EventKind as Kind, Loss, ProcessId};
+use sim::{DropReason, EventKind as Kind, ProcessId};
 
 use crate::{Membership, Message, Note, Raft};
 
@@ -38,17 +38,18 @@ impl<'a> LostElection<'a> {
                         election.votes = election.votes.with(from);
                     }
                 }
-                Kind::Dropped { from, to, sent, loss, .. } => {
+                Kind::Dropped { from, to, sent, reason: loss, .. } => {
                     let voter = match message(sent) {
                         Some(Message::RequestVote { .. }) if from == who => to,
                         Some(Message::VoteResponse { granted: true, .. }) if to == who => from,
                         _ => continue,
                     };
-                    let is_by_fault = matches!(loss, Loss::CutInFlight | Loss::SentIntoCut | Loss::ReceiverDown);
+                    let is_by_fault =
+                        matches!(loss, DropReason::CutInFlight | DropReason::SentIntoCut | DropReason::ReceiverDown);
                     let fault = event.cause.filter(|_| is_by_fault).and_then(|cause| past.trace.get(cause));
                     election.blame(fault.unwrap_or(event), voter);
                 }
-                Kind::Waits { from, sent, .. } if from == who && message(sent).is_some() => {
+                Kind::Queued { from, sent, .. } if from == who && message(sent).is_some() => {
                     let voter = event.process?;
                     if let Some(pause) = past.active_pause(voter, retry.id) {
                         election.blame(pause, voter);

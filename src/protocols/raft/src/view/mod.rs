@@ -115,7 +115,7 @@ impl ProtocolView for Raft {
             Message::ClientReply { outcome, .. } => (MessageShape::Reply, Some(describe_outcome(outcome))),
             Message::NotLeader { .. } => (MessageShape::Rejection, None),
         };
-        let kind = Self::kind(message);
+        let kind = Self::message_kind(message);
         let epoch = message.term().unwrap_or(0);
         MessageDisplay { shape, kind, epoch, label: label.unwrap_or_default(), fields: Vec::new() }
     }

@@ -7,7 +7,7 @@ use model::headline::{Causes, ExplainCauses, KEY_CAUSES_MAX, KeyCauses, Narratio
 use model::past::PastEvents;
 use model::view::CauseLink;
 use model::words::describe_event;
-use sim::{EventId, EventKind as Kind, Loss, ProcessId, Time, World};
+use sim::{DropReason, EventId, EventKind as Kind, ProcessId, Time, World};
 
 use super::candidacy::LostElection;
 use super::configuration::membership_at;
@@ -112,7 +112,7 @@ impl ExplainCauses for Raft {
         let Kind::Violated(_) = event.kind else { return None };
         let mut steps: Vec<&Event> = Self::key_causes(scene, event)?.into_iter().flatten().collect();
         steps.sort_unstable_by_key(|step| step.id);
-        let crash = *steps.iter().find(|step| matches!(step.kind, Kind::Crashed { kept: 0, .. }))?;
+        let crash = *steps.iter().find(|step| matches!(step.kind, Kind::Crashed { kept_writes: 0, .. }))?;
         let write = *steps.iter().find(|step| step.process == crash.process)?;
         let is_vote = matches!(write.kind, Kind::Noted(Note::GrantsVote { .. }));
         let is_lost =
@@ -136,7 +136,7 @@ fn is_unsynced(scene: &NarrationContext<'_, Raft>, write: &Event, crash: &Event)
     let is_flush = |event: &Event| matches!(event.kind, Kind::TimerFired { timer: Timer::DelayedFsync, .. });
     let fsync_set =
         scene.past.actions_before(crash.id).filter(is_own).find(|it| matches!(it.kind, Kind::FsyncSet { .. }));
-    fsync_set.is_some_and(|set| set.id < write.id && matches!(set.kind, Kind::FsyncSet { lies: true, .. }))
+    fsync_set.is_some_and(|set| set.id < write.id && matches!(set.kind, Kind::FsyncSet { is_lying: true, .. }))
         || (scene.protocol.config.broken_rules.ack_before_fsync
             && !scene.past.events_between(crash.id, write.id).filter(is_own).any(is_flush))
 }
@@ -270,10 +270,10 @@ fn why_silent(past: &PastEvents<'_, Raft>, fired: &Event, who: ProcessId, since:
     let silence = Silence { past, fired, who, since };
     let leader = silence.leader();
     let heard = CauseLink::NothingHeardSince(since);
-    let deliberate = |loss: Loss, from: ProcessId| match loss {
-        Loss::CutInFlight | Loss::SentIntoCut | Loss::Picked(_) => true,
-        Loss::ReceiverDown | Loss::InboxFull => from == who,
-        Loss::Chance | Loss::NoLink => false,
+    let deliberate = |loss: DropReason, from: ProcessId| match loss {
+        DropReason::CutInFlight | DropReason::SentIntoCut | DropReason::Injected(_) => true,
+        DropReason::ReceiverDown | DropReason::InboxFull => from == who,
+        DropReason::Random | DropReason::NoLink => false,
     };
     if let Some(lost) = silence.lost(deliberate) {
         return Causes::intermediate_cause(heard, lost);
@@ -284,7 +284,7 @@ fn why_silent(past: &PastEvents<'_, Raft>, fired: &Event, who: ProcessId, since:
     if let Some(held) = silence.delayed() {
         return Causes::root_cause(heard, held);
     }
-    if let Some(lost) = silence.lost(|loss, _| loss == Loss::Chance) {
+    if let Some(lost) = silence.lost(|loss, _| loss == DropReason::Random) {
         return Causes::root_cause(heard, lost);
     }
     if let Some((because, act)) =
@@ -314,9 +314,11 @@ impl<'a> Silence<'_, 'a> {
 
     /// The first message lost in this way that would have kept the server from campaigning: its leader's, a vote
     /// for it, or its request for one.
-    fn lost(&self, in_this_way: impl Fn(Loss, ProcessId) -> bool) -> Option<EventId> {
+    fn lost(&self, in_this_way: impl Fn(DropReason, ProcessId) -> bool) -> Option<EventId> {
         let lost = |event: &&Event| match &event.kind {
-            Kind::Dropped { from, to, sent, loss, .. } => in_this_way(*loss, *from) && self.wants(*sent, *from, *to),
+            Kind::Dropped { from, to, sent, reason: loss, .. } => {
+                in_this_way(*loss, *from) && self.wants(*sent, *from, *to)
+            }
             _ => false,
         };
         self.past.events_since(self.since, self.fired).find(lost).map(|event| event.id)

@@ -173,7 +173,7 @@ impl Describe for Raft {
     }
 
     fn describe_message(names: &Names, message: &Message) -> String {
-        let kind = Self::kind(message);
+        let kind = Self::message_kind(message);
         match message {
             Message::RequestPreVote { term, .. }
             | Message::PreVoteResponse { proposed_term: term, .. }

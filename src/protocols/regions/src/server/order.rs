@@ -40,7 +40,7 @@ impl Server {
         let Some(effect) = effect(&op, ahead) else {
             return self.refuse(requester, id, &op, RefusalReason::UnsupportedOpForKey, ctx);
         };
-        let timestamp = ahead.next_timestamp(ctx.wall());
+        let timestamp = ahead.next_timestamp(ctx.wall_clock_us());
         let dot = EntryId { stream_id: self.total_order_stream_id(), seq: self.ordered_len() + 1 };
         let index = self.persistent.log.len() + 1;
         ctx.note(Note::SequencedByHomeNode { index, entry_id: dot, id, op: op.clone(), region: self.region() });

@@ -33,7 +33,7 @@ impl Server {
             return self.reply(id, Outcome::ConditionFailed(found), Vector::new(), ctx);
         }
         let dot = EntryId { stream_id: self.id.0, seq: self.persistent.log.stream_len(self.id.0) + 1 };
-        let timestamp = self.volatile.store.next_timestamp(ctx.wall());
+        let timestamp = self.volatile.store.next_timestamp(ctx.wall_clock_us());
         let index = self.persistent.log.len() + 1;
         ctx.note(Note::ServedLocally { index, entry_id: dot, id, op: op.clone(), region: self.region() });
         let entry = Arc::new(Entry { entry_id: dot, op_id: id, op, timestamp, effect });

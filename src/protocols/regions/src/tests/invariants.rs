@@ -69,7 +69,10 @@ fn each_broken_rule_violates_its_invariant() {
     let tokens = RegionsConfig { session_mode: SessionMode::CausalToken, ..serving() };
     let mut round_robin = shop(tokens);
     // The link between A and B is slow, and the client writes at one and reads at the other.
-    let slow = sim::Change { latency: Some(sim::Latency::Fixed(Span::from_millis(200))), ..sim::Change::default() };
+    let slow = sim::LinkOverride {
+        latency: Some(sim::Latency::Fixed(Span::from_millis(200))),
+        ..sim::LinkOverride::default()
+    };
     round_robin.network.links = vec![(A, B, slow), (B, A, slow)];
     check(|rules| rules.ignore_session_token = true, "Read your writes", "does not see what it wrote", round_robin);
 

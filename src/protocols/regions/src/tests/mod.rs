@@ -9,7 +9,7 @@ mod words;
 use model::collections::members::Members;
 use model::op::{Op, Outcome};
 use model::testing::{self, A, B, C, D, E, sent};
-use sim::{Chance, Effect, OpId, Process as _, Time};
+use sim::{Effect, KeyedRng, OpId, Process as _, Time};
 
 use super::*;
 use crate::disk::DiskWrite;

@@ -1,6 +1,6 @@
 //! The store's values do not depend on the order in which entries arrive.
 
-use sim::Purpose;
+use sim::DrawPurpose;
 
 use super::*;
 use crate::entry::{Effect, EntryId};
@@ -8,11 +8,11 @@ use crate::store::Store;
 
 /// Generates random operations on three nodes that occasionally sync.
 fn operations(seed: u64) -> Vec<Arc<Entry>> {
-    let chance = Chance::new(seed);
+    let chance = KeyedRng::new(seed);
     let mut nth = 0;
     let mut draw = |of: u64| {
         nth += 1;
-        sim::draw::scale(chance.bits(Purpose::Fault, 0, Time::ZERO, nth), of)
+        sim::rng::scale(chance.bits(DrawPurpose::Fault, 0, Time::ZERO, nth), of)
     };
     let mut stores = vec![store(); 3];
     let mut known = [[0_usize; 3]; 3];

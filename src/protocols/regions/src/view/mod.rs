@@ -72,7 +72,7 @@ impl ProtocolView for Regions {
             Message::Reply { outcome: model::Outcome::Refused, .. } => (MessageShape::Rejection, None),
             Message::Reply { outcome, .. } => (MessageShape::Reply, Some(describe_outcome(outcome))),
         };
-        let (kind, fields) = (Self::kind(message), state::fields(message));
+        let (kind, fields) = (Self::message_kind(message), state::fields(message));
         MessageDisplay { shape, kind, epoch: 0, label: label.unwrap_or_default(), fields }
     }
 
@@ -173,8 +173,9 @@ impl ReplicatedValues<Self> for Regions {
         let nodes = || (0..self.node_count).map(ProcessId);
         let region = |id| self.config.region_of(id, self.node_count);
         let links = nodes().flat_map(|from| nodes().map(move |to| (from, to)));
-        let mut latencies =
-            links.filter(|&(from, to)| region(from) != region(to)).map(|(from, to)| world.quality(from, to).latency);
+        let mut latencies = links
+            .filter(|&(from, to)| region(from) != region(to))
+            .map(|(from, to)| world.link_quality(from, to).latency);
         let first @ Latency::Fixed(span) = latencies.next()? else { return None };
         latencies.all(|other| other == first).then_some(span)
     }

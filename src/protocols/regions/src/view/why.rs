@@ -6,7 +6,7 @@ use model::headline::{Causes, ExplainCauses, KeyCauses, NarrationContext};
 use model::op::{Op, Outcome};
 use model::past::PastEvents;
 use model::view::CauseLink;
-use sim::{EventId, EventKind as Kind, Loss, ProcessId, Time};
+use sim::{DropReason, EventId, EventKind as Kind, ProcessId, Time};
 
 use crate::note::RefusalReason;
 use crate::{Message, Note, Regions, Timer};
@@ -82,8 +82,8 @@ fn why_silent(past: &PastEvents<'_, Regions>, lost: &Event, who: ProcessId, peer
     let since = heard.map_or(Time::ZERO, |event| event.at);
     let because = CauseLink::NothingHeardSince(since);
     let on_the_link = |event: &&Event| match &event.kind {
-        Kind::Dropped { from, to, sent, loss, .. } => {
-            (*from, *to) == (peer, who) && *loss != Loss::NoLink && past.sent_message(*sent).is_some_and(beat)
+        Kind::Dropped { from, to, sent, reason: loss, .. } => {
+            (*from, *to) == (peer, who) && *loss != DropReason::NoLink && past.sent_message(*sent).is_some_and(beat)
         }
         _ => false,
     };
@@ -111,7 +111,7 @@ fn why_timed_out(past: &PastEvents<'_, Regions>, fired: &Event, who: ProcessId, 
     };
     let is_held_up = |event: &&Event| match &event.kind {
         Kind::Dropped { sent, .. } => past.sent_message(*sent).is_some_and(about),
-        Kind::Waits { from, .. } => *from == who,
+        Kind::Queued { from, .. } => *from == who,
         _ => false,
     };
     let mut events = past.events_since(since, fired);

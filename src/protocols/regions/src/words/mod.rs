@@ -84,7 +84,7 @@ impl Describe for Regions {
     }
 
     fn describe_message(names: &Names, message: &Message) -> String {
-        let kind = Self::kind(message);
+        let kind = Self::message_kind(message);
         match message {
             Message::Entries { entries, .. } => match &**entries {
                 [one] => format!("{kind} of {one}"),

@@ -12,7 +12,7 @@ use rhai::{
     AST, ASTFlags, ASTNode, Array, CallFnOptions, Dynamic, Engine, EvalAltResult, EvalContext, Expr, Position, Scope,
     Stmt,
 };
-use sim::{Chance, ProcessId, Purpose, Span, Time, draw};
+use sim::{DrawPurpose, KeyedRng, ProcessId, Span, Time, rng};
 
 use super::convert::{from_rhai, size, to_rhai};
 use super::{Call, Execution, Input, Output, Place, ScriptError, errors, habits};
@@ -290,7 +290,8 @@ fn random(bound: i64) -> Fallible<i64> {
     let bound = bound.ok_or_else(|| fatal("`random` needs a number above 0"))?;
     HOST.with_borrow_mut(|host| {
         host.draws += 1;
-        Ok(draw::scale(Chance::new(host.seed).bits(Purpose::Process, 0, Time::ZERO, host.draws), bound).cast_signed())
+        Ok(rng::scale(KeyedRng::new(host.seed).bits(DrawPurpose::Process, 0, Time::ZERO, host.draws), bound)
+            .cast_signed())
     })
 }
 

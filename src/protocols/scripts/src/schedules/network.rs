@@ -1,7 +1,7 @@
 //! The record of a playout's messages, and the faults that give them the same fates in the simulator.
 
 use model::Op;
-use sim::{Action, Pick, ProcessId, Span, Time};
+use sim::{Action, MessageSelector, ProcessId, Span, Time};
 
 use super::LATENCY;
 use crate::Message;
@@ -37,11 +37,11 @@ pub(super) fn faults(sent: &[Sent], decided: usize) -> Vec<(Time, Action<Op>)> {
     for (index, message) in sent[..decided].iter().enumerate() {
         let (link, at) = ((message.from, message.to), message.at + FAULT_AFTER);
         flights.retain(|flight| flight.until >= at);
-        let pick = |nth: usize| Pick::Fitting {
+        let pick = |nth: usize| MessageSelector::Matching {
             kind: None,
             from: Some(link.0.into()),
             to: Some(link.1.into()),
-            nth: nth as u8,
+            index: nth as u8,
         };
         let original = pick(flights.iter().filter(|flight| flight.link == link && flight.from < at).count());
         let Some((&first, copies)) = message.arrivals.split_first() else {
@@ -55,11 +55,11 @@ pub(super) fn faults(sent: &[Sent], decided: usize) -> Vec<(Time, Action<Op>)> {
                 sent[index + 1..].iter().take_while(|it| it.at == message.at).filter(|it| (it.from, it.to) == link);
             let copy = pick(flights.iter().filter(|flight| flight.link == link).count() + behind.count());
             faults.push((at, Action::DuplicateMessage(original.clone())));
-            faults.push((at, Action::DelayMessage { pick: copy, by: arrival.since(at + LATENCY) }));
+            faults.push((at, Action::DelayMessage { selector: copy, delay: arrival.since(at + LATENCY) }));
             flights.push(Flight { link, from: at, until: arrival });
         }
         if first > message.at + LATENCY {
-            faults.push((at, Action::DelayMessage { pick: original, by: first.since(message.at + LATENCY) }));
+            faults.push((at, Action::DelayMessage { selector: original, delay: first.since(message.at + LATENCY) }));
         }
     }
     faults

@@ -1,7 +1,7 @@
 //! One process is unreachable from the middle of a request on: for a long time, or during a burst of other requests.
 
 use model::scenario::Scheduled;
-use sim::{Action, By, ProcessId, Span};
+use sim::{Action, Initiator, ProcessId, Span};
 
 use super::{LATENCY, START, Target};
 use crate::Service;
@@ -78,7 +78,7 @@ impl Target {
         // The interrupted request is retried first.
         at += Span::from_secs(3);
         script.extend(service.final_requests().map(|(client, request)| (at, self.request(client, &request))));
-        script.into_iter().map(|(at, action)| Scheduled { at, by: By::Lesson, action }).collect()
+        script.into_iter().map(|(at, action)| Scheduled { at, by: Initiator::Lesson, action }).collect()
     }
 }
 

@@ -8,7 +8,8 @@ use core::ops::Range;
 use model::Op;
 use model::scenario::Scheduled;
 use sim::{
-    Action, By, Chance, Context, Disk as _, Effect, Monitor as _, Process as _, ProcessId, Protocol as _, Span, Time,
+    Action, Context, Disk as _, Effect, Initiator, KeyedRng, Monitor as _, Process as _, ProcessId, Protocol as _,
+    Span, Time,
 };
 
 use super::network::{self, Sent};
@@ -76,7 +77,7 @@ pub(super) enum Move {
 
 pub(super) struct Playout<'a> {
     target: &'a Target,
-    chance: Chance,
+    chance: KeyedRng,
     now: Time,
     processes: Vec<Option<ScriptsProcess>>,
     machines: Vec<Machine>,
@@ -110,13 +111,13 @@ struct Machine {
 impl<'a> Playout<'a> {
     /// Plays the moves until an invariant is violated. Then it heals the network, and makes the final requests.
     pub(super) fn play(target: &'a Target, seed: u64, moves: &[Move]) -> Self {
-        let population = target.protocol.population();
+        let process_count = target.protocol.process_count();
         let mut playout = Self {
             target,
-            chance: Chance::new(seed),
+            chance: KeyedRng::new(seed),
             now: Time::ZERO,
-            processes: vec![None; population.into()],
-            machines: vec![Machine::default(); population.into()],
+            processes: vec![None; process_count.into()],
+            machines: vec![Machine::default(); process_count.into()],
             monitor: target.protocol.monitor(),
             violations: Vec::new(),
             timers: Vec::new(),
@@ -131,7 +132,7 @@ impl<'a> Playout<'a> {
             is_healed: false,
             actions: Vec::new(),
         };
-        (0..population).for_each(|id| playout.boot(ProcessId(id)));
+        (0..process_count).for_each(|id| playout.boot(ProcessId(id)));
         playout.advance_to(START - MOMENT);
         for next in moves {
             if playout.is_broken() || playout.sent.len() > MESSAGES_MAX {
@@ -167,7 +168,7 @@ impl<'a> Playout<'a> {
         let mut script = network::faults(&self.sent, self.due_count);
         script.extend(self.actions);
         script.sort_by_key(|(at, _)| *at);
-        script.into_iter().map(|(at, action)| Scheduled { at, by: By::Lesson, action }).collect()
+        script.into_iter().map(|(at, action)| Scheduled { at, by: Initiator::Lesson, action }).collect()
     }
 
     fn apply(&mut self, next: &Move) {
@@ -361,9 +362,9 @@ impl<'a> Playout<'a> {
         };
         let (now, mut effects) = (self.now, Vec::new());
         let draws = if machine.draws.0 == now { machine.draws.1 } else { 0 };
-        let mut ctx = Context::new(who, now, now, self.chance, &mut effects).after_draws(draws);
+        let mut ctx = Context::new(who, now, now, self.chance, &mut effects).with_draw_count(draws);
         step(process, &mut ctx);
-        machine.draws = (now, ctx.draws());
+        machine.draws = (now, ctx.draw_count());
         for effect in effects {
             self.order += 1;
             if let Effect::SetTimer { timer, .. } | Effect::CancelTimer { timer } = effect {

@@ -74,7 +74,7 @@ impl ProtocolView for Scripts {
             Message::Peer(message) => (MessageShape::Request, summarize(message)),
         };
         let fields = vec![rows::text("content", content)];
-        MessageDisplay { shape, kind: Self::kind(message), epoch: 0, label: String::new(), fields }
+        MessageDisplay { shape, kind: Self::message_kind(message), epoch: 0, label: String::new(), fields }
     }
 
     fn note_kind(note: &Note) -> EventKind {

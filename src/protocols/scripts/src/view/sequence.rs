@@ -5,7 +5,7 @@ use std::rc::Rc;
 use model::headline::format_span;
 use model::view::sequence::{LineStep, Sequence, StateChange, Step, StepKind, Warning};
 use model::words::{Describe as _, Names, join_with_and};
-use sim::{Event, EventId, EventKind, Loss, ProcessId, Protocol as _, Span, Trace};
+use sim::{DropReason, Event, EventId, EventKind, ProcessId, Protocol as _, Span, Trace};
 
 use super::fields::{compare, describe_changes};
 use super::folding::{self, Draft, Importance};
@@ -82,7 +82,7 @@ pub(super) fn of(protocol: &Scripts, names: &Names, trace: &Trace<Scripts>) -> S
     }
     Sequence {
         warnings,
-        names: (0..protocol.population()).map(|id| names.of(ProcessId(id)).to_owned()).collect(),
+        names: (0..protocol.process_count()).map(|id| names.of(ProcessId(id)).to_owned()).collect(),
         node_count,
         story: folding::story(&rows),
         steps: rows.into_iter().map(|row| row.step).collect(),
@@ -112,7 +112,7 @@ impl Builder<'_> {
         let me = names.of(who);
         match &event.kind {
             &EventKind::Delivered { from, sent, .. } => self.add_delivery(event, from, who, sent),
-            &EventKind::Dropped { from, to, sent, loss, .. } => self.add_loss(event, (from, to), sent, loss),
+            &EventKind::Dropped { from, to, sent, reason: loss, .. } => self.add_loss(event, (from, to), sent, loss),
             EventKind::Noted(Note::Handled(handled)) => self.add_handler(event, who, handled),
             EventKind::Crashed { .. } => self.add_crash(event, who),
             EventKind::Cut { sides, links, .. } => {
@@ -245,7 +245,13 @@ impl Builder<'_> {
         (row.signature, row.importance) = (signature, importance);
     }
 
-    fn add_loss(&mut self, event: &Event<Scripts>, (from, to): (ProcessId, ProcessId), sent: EventId, loss: Loss) {
+    fn add_loss(
+        &mut self,
+        event: &Event<Scripts>,
+        (from, to): (ProcessId, ProcessId),
+        sent: EventId,
+        loss: DropReason,
+    ) {
         let Some((message, _, label, signature)) = self.message(sent) else { return };
         let (sender, receiver) = (self.names.of(from), self.names.of(to));
         let what = match message {
@@ -255,9 +261,11 @@ impl Builder<'_> {
         };
         let is_between_nodes = matches!(message, Message::Peer(_));
         let (why, importance) = match loss {
-            Loss::ReceiverDown => (format!(", because {receiver} is down"), Importance::Detail),
-            Loss::CutInFlight | Loss::SentIntoCut if is_between_nodes => (String::new(), Importance::Change),
-            Loss::CutInFlight | Loss::SentIntoCut => (String::new(), Importance::Detail),
+            DropReason::ReceiverDown => (format!(", because {receiver} is down"), Importance::Detail),
+            DropReason::CutInFlight | DropReason::SentIntoCut if is_between_nodes => {
+                (String::new(), Importance::Change)
+            }
+            DropReason::CutInFlight | DropReason::SentIntoCut => (String::new(), Importance::Detail),
             _ => (String::new(), Importance::Essential),
         };
         let row = self.push(event, StepKind::Loss(from, to), label, format!("{what} is lost{why}."));

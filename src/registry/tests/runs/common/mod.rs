@@ -59,7 +59,7 @@ pub(crate) fn start(scenario: &Scenario) -> Run {
 }
 
 pub(crate) fn leader() -> Target {
-    Target::Role { role: "leader".into(), nth: 0 }
+    Target::Role { role: "leader".into(), index: 0 }
 }
 
 pub(crate) fn find(run: &Run, from_ms: u64, words: &str) -> EventView {

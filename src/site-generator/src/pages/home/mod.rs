@@ -83,8 +83,8 @@ fn hero(context: &Context) -> Result<Markup, Error> {
             Block::Html(html) => prose.push_str(&replace_subscripts(html)),
             Block::Lab(block) => banner = figure::hero_lab(context, block, &buttons)?,
             Block::Notes(_) | Block::Worksheet(_) => {}
-            Block::Board(block) => prose.push_str(&figure::history_exercise(&block.board, None).into_string()),
-            Block::Predict(prediction) => prose.push_str(&prediction::question(prediction).into_string()),
+            Block::History(block) => prose.push_str(&figure::history_exercise(&block.exercise, None).into_string()),
+            Block::Prediction(prediction) => prose.push_str(&prediction::question(prediction).into_string()),
         }
     }
     Ok(html! {

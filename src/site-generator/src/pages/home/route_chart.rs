@@ -98,11 +98,11 @@ fn marks<'a>(segments: &[Segment], route: &'a Route) -> Vec<Mark<'a>> {
     for Segment { lesson, span, .. } in segments {
         let mut targets: Vec<_> =
             route.stops.iter().map(|stop| &stop.target).filter(|target| target.lesson == lesson.id).collect();
-        targets.sort_by_key(|target| target.start);
+        targets.sort_by_key(|target| target.start_minute);
         let minute_width = span.width / f64::from(lesson.meta.minutes.max(1));
         for target in targets {
             let width = (f64::from(target.minutes) * minute_width).max(MIN_MARK_WIDTH).min(span.width);
-            let x = span.x + (f64::from(target.start) * minute_width).min(span.width - width);
+            let x = span.x + (f64::from(target.start_minute) * minute_width).min(span.width - width);
             let lesson_number = target.section.is_none().then_some(lesson.meta.number);
             marks.push(Mark { span: Span { x, width }, stop_number: &target.number, lesson_number });
         }

@@ -11,7 +11,7 @@ use crate::outline;
 pub(super) fn recall_questions(context: &Context, lesson: &Lesson) -> Markup {
     // A host's course may omit those lessons, or teach them later.
     let is_earlier = |id: &str| context.course.entry(id).is_some_and(|entry| entry.number <= lesson.meta.number);
-    let are_earlier = lesson.page.recalls.iter().all(|recall| is_earlier(&recall.from));
+    let are_earlier = lesson.page.recalls.iter().all(|recall| is_earlier(&recall.lesson));
     let title = if are_earlier { "From earlier lessons" } else { "Related questions" };
     html! {
         @if !lesson.page.recalls.is_empty() {
@@ -21,7 +21,7 @@ pub(super) fn recall_questions(context: &Context, lesson: &Lesson) -> Markup {
                     summary { (lesson_html(&recall.question)) }
                     p {
                         (lesson_html(&recall.answer))
-                        @if let Some(entry) = context.course.entry(&recall.from) {
+                        @if let Some(entry) = context.course.entry(&recall.lesson) {
                             " "
                             @match entry.lesson.as_ref().filter(|other| other.id != lesson.id) {
                                 Some(other) => a href=(context.links.to(&other.path())) {

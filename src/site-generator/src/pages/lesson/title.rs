@@ -14,9 +14,9 @@ pub(super) fn render(context: &Context, lesson: &Lesson) -> Markup {
         .zip(&context.course.parts)
         .find(|(_, part)| part.entries.iter().any(|entry| entry.id == lesson.id))
         .expect("every lesson belongs to a part");
-    let lab_count = lesson.page.labs().count() + lesson.page.boards().count();
+    let lab_count = lesson.page.labs().count() + lesson.page.histories().count();
     let challenge_count = lesson.page.labs().filter(|block| block.lab.challenge.is_some()).count()
-        + lesson.page.boards().filter(|block| block.board.aim.is_some()).count();
+        + lesson.page.histories().filter(|block| block.exercise.challenge.is_some()).count();
     let prerequisites: Vec<&Entry> =
         context.course.entries().map(|(_, entry)| entry).filter(|entry| meta.builds_on.contains(&entry.id)).collect();
     html! {
@@ -34,7 +34,7 @@ pub(super) fn render(context: &Context, lesson: &Lesson) -> Markup {
                 ul.meta {
                     li { "Lesson " (meta.number) }
                     li { "About " (meta.minutes) " minutes" }
-                    @if let Some(minutes) = course::whole::practice_minutes(&lesson.page) {
+                    @if let Some(minutes) = lesson.page.practice_minutes() {
                         li { a href={ "#" (Practice::ANCHOR) } { "Optional practice" } ": " (minutes) " minutes" }
                     }
                     @if lab_count > 0 {

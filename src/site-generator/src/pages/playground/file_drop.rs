@@ -1,7 +1,7 @@
 //! The playground's drop zone for scenarios and histories. `src/file-reader/README.md` explains how they are read.
 
 use check::history::Level;
-use labs::Board;
+use labs::HistoryExercise;
 use maud::{Markup, PreEscaped, html};
 
 use crate::assets::bundles;
@@ -34,16 +34,16 @@ fn download_link(context: &Context, file: &str, label: &str) -> Markup {
 }
 
 /// The blank exercise that the file viewer fills with the contradicting operations of a history.
-fn empty_history_exercise() -> Board {
-    Board {
+fn empty_history_exercise() -> HistoryExercise {
+    HistoryExercise {
         id: "dropped-board".to_owned(),
         title: "Drag until they fit".to_owned(),
         number: String::new(),
         caption: String::new(),
         processes: Vec::new(),
-        acts: Vec::new(),
+        operations: Vec::new(),
         until: 100,
-        ask: Level::ALL.to_vec(),
-        aim: None,
+        levels: Level::ALL.to_vec(),
+        challenge: None,
     }
 }

@@ -74,7 +74,7 @@ mod tests {
     use std::path::Path;
 
     use course::Course;
-    use labs::write::{Heading, lab_toml};
+    use labs::toml_writer::{LabHeader, to_lab_toml};
     use model::dials::warnings;
     use registry::{ProtocolConfig, Scenario};
 
@@ -135,8 +135,8 @@ mod tests {
             let expected_markup = if stake.scene().is_some() { "class=\"illustration\"" } else { "data-node" };
             assert!(html.contains(expected_markup), "{id} lacks {expected_markup}");
 
-            let heading = Heading { id: "playground", title: "A run", caption: &caption, poster: time, remark: "" };
-            let (exported, _) = course::lab_file::parse(id, &lab_toml(scenario, &heading)).unwrap();
+            let heading = LabHeader { id: "playground", title: "A run", caption: &caption, poster: time, comment: "" };
+            let (exported, _) = course::lab_file::parse(id, &to_lab_toml(scenario, &heading)).unwrap();
             assert_eq!(
                 (exported.caption, trace_hash_at(&exported.scenario, time)),
                 (caption, trace_hash_at(scenario, time)),

@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use course::{LabBlock, Lesson};
-use labs::link;
+use labs::share_link;
 use maud::{Markup, html};
 use registry::Scenario;
 use sim::Time;
@@ -36,15 +36,15 @@ pub(super) fn render(step: &Step, lesson: &Lesson, lesson_url: &str) -> Markup {
 fn poll(question: &Question, lesson: &Lesson) -> Markup {
     let prediction = question.prediction;
     let setting = last_paragraph(question.preceding_html);
-    let lab = lesson.page.labs().find(|block| block.lab.id == prediction.plate);
+    let lab = lesson.page.labs().find(|block| block.lab.id == prediction.figure_id);
     let encoded_run = lab.zip(prediction.at).map(|(block, time)| labs::encode_run(&block.lab.scenario, time));
     html! {
-        div.poll hidden data-ask={ (lesson.id) "/" (prediction.id) } data-plate=(prediction.plate)
-            data-answer=(prediction.answer_shown()) data-run=[encoded_run] {
+        div.poll hidden data-ask={ (lesson.id) "/" (prediction.id) } data-plate=(prediction.figure_id)
+            data-answer=(prediction.answer_position()) data-run=[encoded_run] {
             p.poll-setting data-setting { (rebase_links(&setting, lesson)) }
             p.poll-head tabindex="-1" { b data-question { (rebase_links(&prediction.question, lesson)) } }
             ol { @for &index in &prediction.order { li { (rebase_links(&prediction.choices[index], lesson)) } } }
-            p.poll-because { b { "Why: " } span data-because { (rebase_links(&prediction.because, lesson)) } }
+            p.poll-because { b { "Why: " } span data-because { (rebase_links(&prediction.explanation, lesson)) } }
         }
     }
 }
@@ -70,12 +70,12 @@ impl<'a> RoomChallenge<'a> {
                     figure_id: &block.lab.id,
                     goal: &challenge.goal,
                     fault_budget: challenge.fault_budget,
-                    solution_fault_count: challenge.solution.iter().filter(|timed| timed.action.does_harm()).count(),
+                    solution_fault_count: challenge.solution.iter().filter(|timed| timed.action.is_fault()).count(),
                     client_aliases: client_aliases(block),
                 })
             }
             Figure::History(exercise) => {
-                let challenge = exercise.aim.as_ref()?;
+                let challenge = exercise.challenge.as_ref()?;
                 Some(Self { figure_id: &exercise.id, goal: &challenge.goal, ..Self::default() })
             }
         }
@@ -93,7 +93,7 @@ impl<'a> RoomChallenge<'a> {
 
 fn client_aliases(block: &LabBlock) -> Vec<(&str, &str)> {
     let Scenario { nodes, clients, .. } = &block.lab.scenario;
-    let people = block.lesson_text.stake.people.named.iter();
+    let people = block.lesson_text.stake.people.names.iter();
     // Clients are numbered after the nodes.
     people.map(|(id, person)| (clients[id.index() - nodes.len()].name.as_str(), person.as_str())).collect()
 }
@@ -128,7 +128,7 @@ fn show_buttons(figure: &Figure, lesson: &Lesson, lesson_url: &str) -> Markup {
 /// Returns a button for the poster's moment, and for each moment that answers a prediction.
 fn key_moment_buttons(block: &LabBlock, lesson: &Lesson) -> Vec<ShowButton> {
     let lab = &block.lab;
-    let predictions = lesson.page.predicts().filter(|prediction| prediction.plate == lab.id);
+    let predictions = lesson.page.predictions().filter(|prediction| prediction.figure_id == lab.id);
     let answer_times: BTreeSet<Time> = predictions.filter_map(|prediction| prediction.at).collect();
 
     let mut times = answer_times.clone();
@@ -141,7 +141,7 @@ fn key_moment_buttons(block: &LabBlock, lesson: &Lesson) -> Vec<ShowButton> {
     let to_button = |time| {
         let suffix = if answer_times.contains(&time) { " (answer)" } else { "" };
         ShowButton {
-            fragment: link::to("", &lab.id, &lab.scenario, time),
+            fragment: share_link::build("", &lab.id, &lab.scenario, time),
             label: format!("Show at {}{suffix}", format_moment(time)),
         }
     };

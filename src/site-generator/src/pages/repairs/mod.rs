@@ -3,7 +3,7 @@
 mod reference;
 
 use course::repair::Repair;
-use labs::attack::to_text;
+use labs::attack::encode_message;
 use maud::{Markup, html};
 
 use crate::assets::bundles;
@@ -91,7 +91,7 @@ pub(super) fn render(context: &Context, index: usize) -> String {
         @if let Some(editor) = &context.assets.editor_js { script type="module" src=(context.links.to(editor)) {} }
         a.skip href="#text" { "Skip to the repair" }
         (header(context, repair))
-        main.repair id="text" data-repair=(to_text(&repair.exercise)) {
+        main.repair id="text" data-repair=(encode_message(&repair.exercise)) {
             header.repair-head { h1 { (repair.title) } p { (inline_markup(&repair.task)) } }
             (script_editor(repair))
             section.repair-attack data-place="attack" aria-label="The attack" {

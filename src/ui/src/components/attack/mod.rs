@@ -43,7 +43,7 @@ impl Progress {
             Report::Replayed { .. }
             | Report::Schedule(_)
             | Report::Warnings(_)
-            | Report::Extent(..)
+            | Report::Coverage(..)
             | Report::Growth(..)
             | Report::SyntaxError { .. }
             | Report::LinkedScript(_) => {}

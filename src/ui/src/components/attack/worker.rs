@@ -4,7 +4,7 @@ use core::cell::Cell;
 use std::rc::Rc;
 
 use js_sys::{Array, Reflect};
-use labs::attack::{Report, from_text};
+use labs::attack::{Report, decode_message};
 use viz::dom::events::Listener;
 use viz::dom::page::{document, find_in_page};
 use wasm_bindgen::{JsCast, JsValue};
@@ -69,7 +69,7 @@ impl AttackWorker {
             (Rc::clone(&self.on_report), Rc::clone(&self.on_report), Rc::clone(&is_idle));
         let on_message = move |event: web_sys::Event| {
             let data = event.unchecked_into::<MessageEvent>().data();
-            let Some(reports) = data.as_string().and_then(|text| from_text::<Vec<Report>>(&text)) else {
+            let Some(reports) = data.as_string().and_then(|text| decode_message::<Vec<Report>>(&text)) else {
                 let why = Reflect::get(&data, &"why".into()).ok().and_then(|why| why.as_string());
                 return report_failure(&*on_report, why.unwrap_or_else(|| NOT_LOADED_MESSAGE.to_owned()));
             };

@@ -231,7 +231,7 @@ fn force_split_vote(state: &LabState) {
 /// Stops at the first refusal, which the lab then shows in place of the `confirmation`.
 fn fire_election_timers(state: &LabState, servers: &[&NodeView], confirmation: &str) {
     let mut timers = servers.iter().filter_map(|server| Some((server.id, server.election_timer?.name)));
-    if timers.all(|(id, timer)| state.apply_action(Action::Expire { who: id.into(), timer: timer.to_owned() })) {
+    if timers.all(|(id, timer)| state.apply_action(Action::Expire { target: id.into(), timer: timer.to_owned() })) {
         state.notice.set(confirmation.to_owned());
     }
 }

@@ -6,14 +6,14 @@ mod worker;
 
 use core::time::Duration;
 
-use labs::file_report::{FileReport, Level, Verdict};
+use labs::file_reader_report::{FileReport, LevelVerdict, Verdict};
 use leptos::ev;
 use leptos::prelude::*;
 use viz::dom::page::{attribute, find_in_page, focus, focus_without_scrolling, set_boolean_attribute};
 use viz::panels::history::file_picture::truncate_with_ellipsis;
 use web_sys::{Element, File, ScrollBehavior, ScrollToOptions};
 
-use self::verdict::{JudgedHistory, heading_and_summary, styled_sentence_view};
+use self::verdict::{CheckedHistoryView, heading_and_summary, styled_sentence_view};
 use self::worker::{CheckOptions, WorkerJob};
 use super::dropped_scenario::{DROPPED_SCENARIO, DroppedScenario};
 use super::mounting::{after_render, listen, mount};
@@ -38,7 +38,7 @@ struct Viewer {
     /// The name of a file whose progress is shown in place of that.
     opening_file_name: RwSignal<Option<String>>,
     /// The verdicts on all levels. The weaker ones come later, and must not render the rest again.
-    all_levels: RwSignal<Option<Vec<Level>>>,
+    all_levels: RwSignal<Option<Vec<LevelVerdict>>>,
     /// What the worker is doing, and what share of it is done if that is known.
     progress: RwSignal<(String, Option<f64>)>,
     reading: StoredValue<Option<(WorkerJob, TimeoutHandle)>, LocalStorage>,
@@ -103,7 +103,7 @@ impl Viewer {
             FileReport::Reading { bytes } => {
                 self.progress.set(("Reading".to_owned(), Some(bytes as f64 / opened.file.size().max(1.0))));
             }
-            FileReport::Judging { size } => self.progress.set((format!("Checking {size}"), None)),
+            FileReport::Checking { size } => self.progress.set((format!("Checking {size}"), None)),
             FileReport::Scenario { code, places } => {
                 self.close();
                 if find_in_page("[data-playground]")
@@ -114,11 +114,11 @@ impl Viewer {
                 DROPPED_SCENARIO
                     .with(|dropped| dropped.set(Some(DroppedScenario { name: opened.file.name(), code, places })));
             }
-            FileReport::Judged(judged) if self.has_partial_verdict() => self.add_weaker_levels(Ok(judged.levels)),
+            FileReport::Checked(checked) if self.has_partial_verdict() => self.add_weaker_levels(Ok(checked.levels)),
             _ if self.has_partial_verdict() => self.add_weaker_levels(Err("the check ran out of memory")),
             _ => {
                 self.reading.read_value().iter().for_each(|(_, timer)| timer.clear());
-                if matches!(opened.report, FileReport::Partly(_)) {
+                if matches!(opened.report, FileReport::PartlyChecked(_)) {
                     self.progress.set(("Checking the weaker levels".to_owned(), None));
                 } else {
                     self.reading.set_value(None);
@@ -134,15 +134,18 @@ impl Viewer {
     /// Returns whether a verdict is shown that still lacks its weaker levels.
     fn has_partial_verdict(self) -> bool {
         self.all_levels.read().is_none()
-            && matches!(&*self.opened.read(), Some(OpenedFile { report: FileReport::Partly(_), .. }))
+            && matches!(&*self.opened.read(), Some(OpenedFile { report: FileReport::PartlyChecked(_), .. }))
     }
 
     /// Adds the weaker levels to a partial verdict, or a row that says why they are missing.
-    fn add_weaker_levels(self, levels: Result<Vec<Level>, &str>) {
-        let Some(OpenedFile { report: FileReport::Partly(known), .. }) = self.opened.get() else { return };
+    fn add_weaker_levels(self, levels: Result<Vec<LevelVerdict>, &str>) {
+        let Some(OpenedFile { report: FileReport::PartlyChecked(known), .. }) = self.opened.get() else { return };
         announce(if levels.is_ok() { "All levels are checked." } else { "The weaker levels were not checked." });
-        let missing =
-            |why: &str| Level { word: "weaker-levels".to_owned(), verdict: Verdict::NotJudged, why: why.to_owned() };
+        let missing = |why: &str| LevelVerdict {
+            name: "weaker-levels".to_owned(),
+            verdict: Verdict::NotChecked,
+            why: why.to_owned(),
+        };
         self.all_levels.set(Some(levels.unwrap_or_else(|why| [known.levels, vec![missing(why)]].concat())));
         self.reading.set_value(None);
         // Cancel is about to be hidden.
@@ -211,8 +214,8 @@ impl Viewer {
             .map(|opened| &opened.report)
             .filter(|_| self.opening_file_name.read().is_none())
         {
-            Some(FileReport::Partly(_)) if self.has_partial_verdict() => "partly",
-            Some(FileReport::Partly(_) | FileReport::Judged(_)) => "judged",
+            Some(FileReport::PartlyChecked(_)) if self.has_partial_verdict() => "partly",
+            Some(FileReport::PartlyChecked(_) | FileReport::Checked(_)) => "judged",
             Some(FileReport::Unreadable { .. }) => "unreadable",
             Some(FileReport::TooLong { .. }) => "too-long",
             Some(_) => "failed",
@@ -259,8 +262,8 @@ fn FileViewer(viewer: Viewer) -> impl IntoView {
         ),
     };
     let findings = move || match shown()?.report {
-        FileReport::Partly(judged) | FileReport::Judged(judged) => {
-            Some(view! { <JudgedHistory judged=*judged all_levels=viewer.all_levels/> }.into_any())
+        FileReport::PartlyChecked(checked) | FileReport::Checked(checked) => {
+            Some(view! { <CheckedHistoryView checked=*checked all_levels=viewer.all_levels/> }.into_any())
         }
         FileReport::Unreadable { problems } => {
             let problems = listed_problems(&problems)

@@ -1,7 +1,7 @@
 //! The options of `cutset check`, with which a history can be checked again.
 
 use check::history::ModelKind;
-use labs::file_report::FileReport;
+use labs::file_reader_report::FileReport;
 use leptos::ev::SubmitEvent;
 use leptos::prelude::*;
 
@@ -13,7 +13,9 @@ use crate::components::widgets::target_value;
 #[component]
 pub(super) fn OptionsForm(viewer: Viewer, report: FileReport, given: CheckOptions) -> impl IntoView {
     let (advice, is_judged, has_transactions) = match report {
-        FileReport::Partly(judged) | FileReport::Judged(judged) => (judged.notes, true, judged.transactions),
+        FileReport::PartlyChecked(checked) | FileReport::Checked(checked) => {
+            (checked.notes, true, checked.is_transactional)
+        }
         FileReport::Unreadable { problems } => (listed_problems(&problems), false, false),
         _ => (Vec::new(), false, false),
     };
@@ -46,7 +48,7 @@ pub(super) fn OptionsForm(viewer: Viewer, report: FileReport, given: CheckOption
                     <span>"Model "<code>"--model"</code></span>
                     <select name="model" prop:value=model on:change=move |event| options.write().model = target_value(&event)>
                         <option value="">"detect it"</option>
-                        {ModelKind::ALL.iter().map(|kind| view! { <option>{kind.word()}</option> }).collect_view()}
+                        {ModelKind::ALL.iter().map(|kind| view! { <option>{kind.name()}</option> }).collect_view()}
                     </select>
                 </label>
                 <label hidden=has_transactions>

@@ -1,6 +1,6 @@
 //! The verdict on a history from a file. Whatever the file says only ever becomes text.
 
-use labs::file_report::{Bar, Board, FileReport, Judged, Level, Role, Verdict};
+use labs::file_reader_report::{Bar, CheckedHistory, EncodedExercise, FileReport, LevelVerdict, Role, Verdict};
 use leptos::html::Div;
 use leptos::prelude::*;
 use viz::dom::page::{clone_template, find, focus_without_scrolling};
@@ -18,27 +18,28 @@ pub(super) fn heading_and_summary(name: &str, report: FileReport) -> (AnyView, S
     let too_long =
         |why: &str| (styled_sentence_view("Too long to judge here. `cutset check` can."), format!("{name}: {why}"));
     let (predicate, sentence) = match report {
-        FileReport::Partly(judged) | FileReport::Judged(judged) => {
+        FileReport::PartlyChecked(checked) | FileReport::Checked(checked) => {
             // Strict serializability is worth a headline only where serializability holds.
-            let levels = &judged.levels;
+            let levels = &checked.levels;
             let level = &levels[usize::from(
-                judged.transactions && (levels[1].verdict != Verdict::Holds || levels[0].verdict == Verdict::Unknown),
+                checked.is_transactional
+                    && (levels[1].verdict != Verdict::Holds || levels[0].verdict == Verdict::Unknown),
             )];
-            match (level.verdict, level.word == "strict-serializable") {
+            match (level.verdict, level.name == "strict-serializable") {
                 (Verdict::Unknown, _) => {
                     return too_long(&format!("The search {}.", level.why.replacen("the search ", "", 1)));
                 }
-                (Verdict::Fails, true) => ("is serializable, but not strictly".to_owned(), judged.why),
-                (Verdict::Fails, false) => (format!("is not {}", level.word), judged.why),
+                (Verdict::Fails, true) => ("is serializable, but not strictly".to_owned(), checked.why),
+                (Verdict::Fails, false) => (format!("is not {}", level.name), checked.why),
                 (_, true) => (
                     "is strictly serializable".into(),
                     "The transactions could have run one at a time, in an order that fits real time.".into(),
                 ),
-                _ if judged.transactions => {
-                    (format!("is {}", level.word), "The transactions could have run one at a time.".into())
+                _ if checked.is_transactional => {
+                    (format!("is {}", level.name), "The transactions could have run one at a time.".into())
                 }
                 _ => (
-                    format!("is {}", level.word),
+                    format!("is {}", level.name),
                     "One order of all operations fits their answers and real time.".into(),
                 ),
             }
@@ -84,8 +85,23 @@ pub(super) fn styled_sentence_view(sentence: &str) -> AnyView {
 }
 
 #[component]
-pub(super) fn JudgedHistory(judged: Judged, all_levels: RwSignal<Option<Vec<Level>>>) -> impl IntoView {
-    let Judged { transactions, size, model, levels, advice, notes, bars, core, anomalies, board, .. } = judged.clone();
+pub(super) fn CheckedHistoryView(
+    checked: CheckedHistory,
+    all_levels: RwSignal<Option<Vec<LevelVerdict>>>,
+) -> impl IntoView {
+    let CheckedHistory {
+        is_transactional: transactions,
+        size,
+        model,
+        levels,
+        advice,
+        notes,
+        bars,
+        core_size: core,
+        anomalies,
+        exercise,
+        ..
+    } = checked.clone();
     let (drawn, count) = (bars.iter().filter(|bar| bar.role == Role::Core).count(), spell_number(core as u64));
     let enlarged = match core {
         0 => "the first ones".to_owned(),
@@ -96,7 +112,7 @@ pub(super) fn JudgedHistory(judged: Judged, all_levels: RwSignal<Option<Vec<Leve
     let key = [
         (!transactions, "Solid: a write"),
         (!transactions, "Hollow: a read"),
-        (bars.iter().any(|bar| bar.open), "Dashed: outcome unknown"),
+        (bars.iter().any(|bar| bar.is_open), "Dashed: outcome unknown"),
         (core > 0, "Framed: can’t be ordered"),
         (true, "In the order of events, not to scale; bars that don’t fit are left out"),
     ];
@@ -106,8 +122,8 @@ pub(super) fn JudgedHistory(judged: Judged, all_levels: RwSignal<Option<Vec<Leve
             last_files.set_inner_html("");
         }
     });
-    let edit = board.map(|board| {
-        let open = move |_| _ = editor.get().and_then(|place| open_editor(&place, &board));
+    let edit = exercise.map(|exercise| {
+        let open = move |_| _ = editor.get().and_then(|place| open_editor(&place, &exercise));
         view! { <button class="btn" type="button" data-drag on:click=open>{format!("Drag these {count}")}</button> }
     });
     let anomalies = anomalies.into_iter().map(|anomaly| {
@@ -130,7 +146,7 @@ pub(super) fn JudgedHistory(judged: Judged, all_levels: RwSignal<Option<Vec<Leve
                     <p class="plate-title">{format!("{enlarged}, enlarged")}</p>
                     {edit}
                 </div>
-                <HistoryPicture judged/>
+                <HistoryPicture checked/>
                 <p class="stage-key">{key.into_iter().filter(|(applies, _)| *applies).map(|(_, text)| view! { <span>{text}</span> }).collect_view()}</p>
                 <ul class="judged-levels" aria-label="Verdicts">{move || level_rows(all_levels.read().as_ref().unwrap_or(&levels))}</ul>
             </figure>
@@ -147,7 +163,7 @@ pub(super) fn JudgedHistory(judged: Judged, all_levels: RwSignal<Option<Vec<Leve
 
 /// The picture, drawn for the width that it has. It scrolls if it needs more.
 #[component]
-fn HistoryPicture(judged: Judged) -> impl IntoView {
+fn HistoryPicture(checked: CheckedHistory) -> impl IntoView {
     let (width, scrolls) = (RwSignal::new(0), RwSignal::new(false));
     let measured = move |frame: Element| {
         let observed = frame.clone();
@@ -169,27 +185,27 @@ fn HistoryPicture(judged: Judged) -> impl IntoView {
         });
         after_render(move || _ = width.try_set(frame.client_width()));
     };
-    let svg = move || if width.get() > 0 { draw_file_history(&judged, width.get() as f32).0 } else { String::new() };
+    let svg = move || if width.get() > 0 { draw_file_history(&checked, width.get() as f32).0 } else { String::new() };
     view! { <div class="judged-picture" role="group" aria-label="Picture" tabindex=move || scrolls.get().then_some("0") inner_html=svg use:measured></div> }
 }
 
 /// A row for each level. The weakest ones share a row if they all hold, or were all left unchecked.
-fn level_rows(levels: &[Level]) -> Vec<AnyView> {
+fn level_rows(levels: &[LevelVerdict]) -> Vec<AnyView> {
     let last = levels
         .last()
         .map(|level| level.verdict)
-        .filter(|verdict| matches!(verdict, Verdict::Holds | Verdict::NotJudged));
+        .filter(|verdict| matches!(verdict, Verdict::Holds | Verdict::NotChecked));
     let (single, shared) =
         levels.split_at(levels.iter().rposition(|level| Some(level.verdict) != last).map_or(0, |nth| nth + 1));
     let rows = single.chunks(1).chain([shared]).filter_map(|row| {
-        let Level { word, verdict, why } = row.first()?;
+        let LevelVerdict { name: word, verdict, why } = row.first()?;
         let (id, icon, answer, others) = match verdict {
             Verdict::Holds => ("holds", "ok", "yes", ", and so are all the weaker ones"),
             Verdict::Fails => ("fails", "crash", "no", ""),
             Verdict::Unknown => ("unknown", "", "not known", ""),
-            Verdict::NotJudged => ("not judged", "", "not checked", ", nor are the weaker ones"),
+            Verdict::NotChecked => ("not judged", "", "not checked", ", nor are the weaker ones"),
         };
-        let words: Vec<_> = row.iter().map(|level| &*level.word).collect();
+        let words: Vec<_> = row.iter().map(|level| &*level.name).collect();
         let view = view! {
             <li data-levels=words.join(" ") data-verdict=id>
                 <Icon name=icon/>
@@ -207,9 +223,9 @@ fn cited_lines_table(bars: &[Bar]) -> AnyView {
         view! {
             <tr>
                 <td>{bar.line.to_string()}</td>
-                <td>{styled_sentence_view(&truncate_with_ellipsis(&bar.who, 100))}</td>
+                <td>{styled_sentence_view(&truncate_with_ellipsis(&bar.process, 100))}</td>
                 {bar.key.as_ref().map(|key| view! { <td>{truncate_with_ellipsis(key, 100)}</td> })}
-                <td>{truncate_with_ellipsis(&bar.what, 300)}{(bar.role == Role::Cause).then_some(" (likely cause)")}</td>
+                <td>{truncate_with_ellipsis(&bar.label, 300)}{(bar.role == Role::Cause).then_some(" (likely cause)")}</td>
             </tr>
         }
     });
@@ -224,10 +240,10 @@ fn cited_lines_table(bars: &[Bar]) -> AnyView {
 }
 
 /// Puts the conflicting operations into a history editor, which `boot.js` mounts, and scrolls to it.
-fn open_editor(place: &Element, board: &Board) -> Option<()> {
+fn open_editor(place: &Element, exercise: &EncodedExercise) -> Option<()> {
     if place.first_element_child().is_none() {
         let figure = clone_template("history")?;
-        let renamed = board
+        let renamed = exercise
             .lanes
             .iter()
             .filter(|(lane, name)| lane != name)
@@ -236,7 +252,7 @@ fn open_editor(place: &Element, board: &Board) -> Option<()> {
             ["Changes here don’t affect your file or its verdict.".to_owned()].into_iter().chain(renamed).collect();
         find(&figure, "figcaption")?.set_text_content(Some(&caption));
         find(&figure, "[data-part=board-verdicts]")?.set_inner_html("");
-        figure.set_attribute("data-board", &board.code).ok()?;
+        figure.set_attribute("data-board", &exercise.code).ok()?;
         place.append_child(&figure).ok()?;
         let bubbles = EventInit::new();
         bubbles.set_bubbles(true);

@@ -1,7 +1,7 @@
 //! Reads a file in a Web Worker (`src/page/dropped/worker.js`). Each file gets a new one, so its memory goes with it.
 
 use js_sys::Array;
-use labs::file_report::FileReport;
+use labs::file_reader_report::FileReport;
 use viz::dom::events::Listener;
 use viz::dom::page::{document, find_in_page};
 use wasm_bindgen::{JsCast, JsValue};

@@ -1,6 +1,6 @@
 //! The form that adds an operation, and edits the selected one.
 
-use labs::board::{Act, Does};
+use labs::history_exercise::{Access, Operation};
 use leptos::prelude::*;
 use viz::panels::history::editor::{DragHandle, HistoryEditor};
 
@@ -14,7 +14,7 @@ pub(super) fn Tools(editor: Editor) -> impl IntoView {
     let process = RwSignal::new(0_u8);
     Effect::new(move || {
         if let Some(op) = selected() {
-            process.set(op.by);
+            process.set(op.process);
         }
     });
     let add = move |writes| match history.try_update(|history| history.add_operation(process.get(), writes)) {
@@ -24,7 +24,7 @@ pub(super) fn Tools(editor: Editor) -> impl IntoView {
             editor.focus_selection();
         }
     };
-    let processes = history.read_untracked().board.processes.clone().into_iter().enumerate();
+    let processes = history.read_untracked().exercise.processes.clone().into_iter().enumerate();
     view! {
         <div class="board-tools needs-script">
             <p class="quiet">"Drag a bar or one of its ends, or press it to change it. Arrow keys move it; hold Shift to resize."</p>
@@ -46,9 +46,9 @@ pub(super) fn Tools(editor: Editor) -> impl IntoView {
 }
 
 #[component]
-fn OperationFields(editor: Editor, selected: Signal<Option<Act>>) -> impl IntoView {
+fn OperationFields(editor: Editor, selected: Signal<Option<Operation>>) -> impl IntoView {
     let history = editor.history;
-    let shown = move |read: fn(Act) -> String| move || selected.get().map(read).unwrap_or_default();
+    let shown = move |read: fn(Operation) -> String| move || selected.get().map(read).unwrap_or_default();
     let edit = move |change: &dyn Fn(&mut HistoryEditor, usize)| {
         editor.edit_history(|history| {
             if let Some(index) = history.selected {
@@ -56,10 +56,14 @@ fn OperationFields(editor: Editor, selected: Signal<Option<Act>>) -> impl IntoVi
             }
         });
     };
-    let choice = move |field, label, options: fn(&HistoryEditor) -> Vec<String>, read, write: fn(&mut Does, String)| {
+    let choice = move |field,
+                       label,
+                       options: fn(&HistoryEditor) -> Vec<String>,
+                       read,
+                       write: fn(&mut Access, String)| {
         let on_change = move |event| {
             edit(&|history, index| {
-                let mut operation = history.operations[index].does.clone();
+                let mut operation = history.operations[index].access.clone();
                 write(&mut operation, target_value(&event));
                 history.set_operation(index, &operation);
             });
@@ -80,16 +84,16 @@ fn OperationFields(editor: Editor, selected: Signal<Option<Act>>) -> impl IntoVi
                 }
             });
         };
-        let until = history.read_untracked().board.until.to_string();
+        let until = history.read_untracked().exercise.until.to_string();
         view! { <label>{label}<input data-field=field type="number" min="0" max=until inputmode="numeric" prop:value=shown(read) on:change=on_change/></label> }
     };
-    let kind = |op: Act| if op.does.writes { "write" } else { "read" }.to_owned();
+    let kind = |op: Operation| if op.access.is_write { "write" } else { "read" }.to_owned();
     view! {
         <fieldset class="board-row" data-part="board-form" disabled=move || selected.read().is_none()>
             <legend>"The selected operation"</legend>
-            {choice("writes", "Type ", |_| vec!["write".into(), "read".into()], kind, |op, kind| op.writes = kind == "write")}
-            {choice("key", "Key ", HistoryEditor::key_choices, |op| op.does.key, |op, key| op.key = key)}
-            {choice("value", "Value ", HistoryEditor::value_choices, |op| op.does.value, |op, value| op.value = value)}
+            {choice("writes", "Type ", |_| vec!["write".into(), "read".into()], kind, |op, kind| op.is_write = kind == "write")}
+            {choice("key", "Key ", HistoryEditor::key_choices, |op| op.access.key, |op, key| op.key = key)}
+            {choice("value", "Value ", HistoryEditor::value_choices, |op| op.access.value, |op, value| op.value = value)}
             {time("from", "From ", DragHandle::From, |op| op.from.to_string())}
             {time("to", "To ", DragHandle::To, |op| op.to.map(|to| to.to_string()).unwrap_or_default())}
             <label class="check">

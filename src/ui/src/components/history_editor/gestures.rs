@@ -1,6 +1,6 @@
 //! Dragging and keys in the picture of a history.
 
-use labs::board::Act;
+use labs::history_exercise::Operation;
 use leptos::ev;
 use leptos::prelude::*;
 use viz::dom::events::{closest, number_attribute};
@@ -18,7 +18,7 @@ pub(super) struct Drag {
     grip: DragHandle,
     /// The time from the end that is held to the pointer.
     offset: i64,
-    history_before_drag: Vec<Act>,
+    history_before_drag: Vec<Operation>,
 }
 
 pub(super) fn add_listeners(editor: Editor) {
@@ -65,20 +65,25 @@ fn on_key(editor: Editor, event: &KeyboardEvent) -> Option<()> {
 fn time_at_pointer(editor: Editor, event: &PointerEvent) -> Option<i64> {
     let (bounds, width) = (editor.find_element(".board-svg")?.get_bounding_client_rect(), editor.width.get());
     let x = (f64::from(event.client_x()) - bounds.left()) * f64::from(width.px()) / bounds.width().max(1.0);
-    Some(width.time_at_x(&editor.history.read().board, x as f32).into())
+    Some(width.time_at_x(&editor.history.read().exercise, x as f32).into())
 }
 
 fn start_drag(editor: Editor, event: &PointerEvent) -> Option<()> {
     let (index, pointer) =
         (target_operation_index(event).filter(|_| event.button() == 0)?, time_at_pointer(editor, event)?);
     editor.select_operation(Some(index));
-    let HistoryEditor { operations: acts, board, .. } = &*editor.history.read();
+    let HistoryEditor { operations, exercise, .. } = &*editor.history.read();
     let (grip, held) = match closest(event, "[data-grip]").and_then(|end| end.get_attribute("data-grip")).as_deref() {
-        Some("to") => (DragHandle::To, acts[index].to.unwrap_or(board.until)),
-        Some(_) => (DragHandle::From, acts[index].from),
-        None => (DragHandle::Whole, acts[index].from),
+        Some("to") => (DragHandle::To, operations[index].to.unwrap_or(exercise.until)),
+        Some(_) => (DragHandle::From, operations[index].from),
+        None => (DragHandle::Whole, operations[index].from),
     };
-    editor.drag.set(Some(Drag { index, grip, offset: pointer - i64::from(held), history_before_drag: acts.clone() }));
+    editor.drag.set(Some(Drag {
+        index,
+        grip,
+        offset: pointer - i64::from(held),
+        history_before_drag: operations.clone(),
+    }));
     editor.figure.get_value().set_pointer_capture(event.pointer_id()).ok()
 }
 
@@ -88,7 +93,7 @@ fn continue_drag(editor: Editor, event: &PointerEvent) -> Option<()> {
     editor.history.try_update(|history| history.drag_operation(index, grip, to))
 }
 
-fn end_drag(editor: Editor, finish: fn(&mut HistoryEditor, Vec<Act>)) {
+fn end_drag(editor: Editor, finish: fn(&mut HistoryEditor, Vec<Operation>)) {
     if let Some(drag) = editor.drag.get() {
         editor.drag.set(None);
         editor.edit_history(|history| finish(history, drag.history_before_drag));

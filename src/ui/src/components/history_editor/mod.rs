@@ -3,7 +3,7 @@
 mod form;
 mod gestures;
 
-use labs::board::{Board, decode};
+use labs::history_exercise::{HistoryExercise, decode};
 use leptos::ev;
 use leptos::prelude::*;
 use maud::{Markup, html};
@@ -74,25 +74,31 @@ impl Editor {
 
     fn is_solved(self) -> bool {
         self.history.with(|history| {
-            history.board.aim.as_ref().is_some_and(|aim| aim.is_met(&history.board.processes, &history.operations))
+            history
+                .exercise
+                .challenge
+                .as_ref()
+                .is_some_and(|challenge| challenge.is_solved_by(&history.exercise.processes, &history.operations))
         })
     }
 }
 
-fn decode_history(code: &str) -> Option<Board> {
+fn decode_history(code: &str) -> Option<HistoryExercise> {
     decode(&decode_base64url(code).ok()?)
 }
 
 /// Makes the history in a figure's `data-board` editable.
 pub(crate) fn mount(figure: &HtmlElement) -> Result<(), JsValue> {
-    let board = decode_history(&attribute(figure, "data-board")).ok_or("This lab’s history can’t be read.")?;
-    let (owner, challenge) = (root_owner(), find_in_page(&format!("[data-challenge=\"{}\"]", board.id)));
+    let exercise = decode_history(&attribute(figure, "data-board")).ok_or("This lab’s history can’t be read.")?;
+    let (owner, challenge) = (root_owner(), find_in_page(&format!("[data-challenge=\"{}\"]", exercise.id)));
     owner.with(|| {
-        let history = RwSignal::new(HistoryEditor::new(board));
+        let history = RwSignal::new(HistoryEditor::new(exercise));
         let editor = Editor {
             figure: StoredValue::new_local(figure.clone()),
             history,
-            verdicts: Memo::new(move |_| history.with(|history| Verdicts::judge(&history.board, &history.operations))),
+            verdicts: Memo::new(move |_| {
+                history.with(|history| Verdicts::judge(&history.exercise, &history.operations))
+            }),
             hides_verdicts: RwSignal::new(find(figure, ".board-judge:not([open])").is_some()),
             width: RwSignal::new(current_picture_width(figure)),
             drag: RwSignal::default(),
@@ -158,12 +164,12 @@ fn keep_figure_updated(editor: Editor) {
         } else {
             editor.verdicts.get()
         };
-        let HistoryEditor { board, operations: acts, selected: picked, .. } = &*history.read();
-        HistoryPicture { board, operations: acts, verdicts: &verdicts, selected: *picked, is_editable: true }
+        let HistoryEditor { exercise, operations, selected: picked, .. } = &*history.read();
+        HistoryPicture { exercise, operations, verdicts: &verdicts, selected: *picked, is_editable: true }
             .draw(editor.width.get(), "is-live")
     });
     keep_part_updated(&figure, "board-verdicts", move || {
-        render_verdict_list(&editor.verdicts.get(), &history.read().board.processes)
+        render_verdict_list(&editor.verdicts.get(), &history.read().exercise.processes)
     });
     keep_part_updated(&figure, "board-passed", move || html! { @if editor.is_solved() { "Solved." } });
     // A screen reader hears the verdict when an edit has changed it, and not in the middle of a drag.
@@ -183,7 +189,7 @@ fn keep_figure_updated(editor: Editor) {
 fn keep_challenge_updated(editor: Editor, section: &Element) {
     let history = editor.history;
     keep_part_updated(section, "goals", move || {
-        history.with(|history| render_goals(&history.board, &history.operations))
+        history.with(|history| render_goals(&history.exercise, &history.operations))
     });
     keep_part_updated(section, "verdict", move || match (editor.is_solved(), history.read().shows_solution) {
         (true, true) => html! { "The solution reaches every goal. Start again to try for yourself." },
@@ -205,9 +211,9 @@ fn listen_to_page(editor: Editor) {
         .iter()
         .flat_map(|control| find_all(control, "[data-do=board-set]"))
     {
-        if let Some(board) = decode_history(&attribute(&button, "data-value")) {
+        if let Some(exercise) = decode_history(&attribute(&button, "data-value")) {
             listen(&button, ev::click, move |_| {
-                editor.edit_history(|history| history.replace_operations(board.acts.clone()));
+                editor.edit_history(|history| history.replace_operations(exercise.operations.clone()));
             });
         }
     }

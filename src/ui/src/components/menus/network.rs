@@ -2,7 +2,7 @@
 
 use leptos::prelude::*;
 use model::view::{LinkView, MessageView};
-use sim::{Action, Change, Latency, MsgId, Pick, ProcessId, Share, Span, Target};
+use sim::{Action, Latency, LinkOverride, MessageSelector, MsgId, ProcessId, Share, Span, Target};
 use viz::forms::quantity;
 use viz::lab::state::Selection;
 use viz::stage::command::ToolCommand;
@@ -39,8 +39,8 @@ pub(super) fn LinkMenu(a: ProcessId, b: ProcessId) -> impl IntoView {
             <Row>
                 {label}
                 <span>
-                    <Entry id=ids[0] label="Cut" when=is(can_cut) action=move || Ok(Action::Cut { from: from.into(), to: to.into(), both })/>
-                    <Entry id=ids[1] label="Heal" when=is(can_heal) action=move || Ok(Action::Heal { from: from.into(), to: to.into(), both })/>
+                    <Entry id=ids[0] label="Cut" when=is(can_cut) action=move || Ok(Action::Cut { from: from.into(), to: to.into(), both_ways: both })/>
+                    <Entry id=ids[1] label="Heal" when=is(can_heal) action=move || Ok(Action::Heal { from: from.into(), to: to.into(), both_ways: both })/>
                 </span>
             </Row>
         }
@@ -58,7 +58,12 @@ pub(super) fn LinkMenu(a: ProcessId, b: ProcessId) -> impl IntoView {
     let directions = owned_select_options(&[("", "both ways"), ("ab", &only(a, b)), ("ba", &only(b, a))]);
     let apply = move |change| {
         let (from, to) = if direction.text() == "ba" { (b, a) } else { (a, b) };
-        Action::Shape { from: Some(Target::from(from)), to: Some(to.into()), both: direction.text().is_empty(), change }
+        Action::Shape {
+            from: Some(Target::from(from)),
+            to: Some(to.into()),
+            both_ways: direction.text().is_empty(),
+            change,
+        }
     };
     view! {
         {row("Both ways", ["cut", "heal"], (a, b, true), |link| !(link.a_to_b_cut && link.b_to_a_cut), LinkView::is_cut)}
@@ -73,9 +78,9 @@ pub(super) fn LinkMenu(a: ProcessId, b: ProcessId) -> impl IntoView {
 /// Changes latency, loss and duplication. An empty field leaves its property as it is.
 #[component]
 fn LinkQualityRow(
-    #[prop(optional)] current: Change,
+    #[prop(optional)] current: LinkOverride,
     /// Makes the action for a change, or for `None` the one that resets.
-    apply: impl Fn(Option<Change>) -> Action<model::Op> + Copy + Send + Sync + 'static,
+    apply: impl Fn(Option<LinkOverride>) -> Action<model::Op> + Copy + Send + Sync + 'static,
     children: Children,
 ) -> impl IntoView {
     let (range, is_long_tail) = match current.latency {
@@ -97,13 +102,13 @@ fn LinkQualityRow(
             (Some(low), Some(high)) if low != high => Some(Latency::Uniform(low, high)),
             (low, high) => low.or(high).map(Latency::Fixed),
         };
-        let change = Change {
+        let change = LinkOverride {
             latency,
             loss: loss.parse_percentage()?,
             duplication: duplication.parse_percentage()?,
             reordering: current.reordering,
         };
-        if change == Change::default() {
+        if change == LinkOverride::default() {
             Err("Fill in what is to change: a latency, or a share.")
         } else {
             Ok(apply(Some(change)))
@@ -137,13 +142,13 @@ pub(super) fn MessageMenu(id: MsgId) -> impl IntoView {
         <Row disabled>
             <span>"The message"<Reason/></span>
             <span>
-                <Entry id="drop" label="Drop" action=move || Ok(Action::DropMessage(Pick::Id(id)))/>
-                <Entry id="double" label="Duplicate" action=move || Ok(Action::DuplicateMessage(Pick::Id(id)))/>
+                <Entry id="drop" label="Drop" action=move || Ok(Action::DropMessage(MessageSelector::Id(id)))/>
+                <Entry id="double" label="Duplicate" action=move || Ok(Action::DuplicateMessage(MessageSelector::Id(id)))/>
             </span>
         </Row>
         <Row disabled>
             <label>"Later by "<NumberField field=delay name="ms" label="How much later, in ms"/>" ms"<Reason/></label>
-            <Entry id="later" label="Delay" submit=true action=move || Ok(Action::DelayMessage { pick: Pick::Id(id), by: Span(delay.parse_fixed_point(3)?) })/>
+            <Entry id="later" label="Delay" submit=true action=move || Ok(Action::DelayMessage { selector: MessageSelector::Id(id), delay: Span(delay.parse_fixed_point(3)?) })/>
         </Row>
     }
 }
@@ -158,7 +163,7 @@ pub(super) fn NetworkMenu() -> impl IntoView {
     let clients: Vec<_> = view.clients.iter().map(|client| (client.id.0.to_string(), client.name.clone())).collect();
     let (message, client, delay) = (Field::new(""), Field::new(""), Field::new("50"));
     let message_id = move || message.text().parse().ok().map(MsgId);
-    let pick = move || message_id().map(Pick::Id).ok_or(TARGET_GONE_MESSAGE);
+    let pick = move || message_id().map(MessageSelector::Id).ok_or(TARGET_GONE_MESSAGE);
     view! {
         <Row>
             <span>"Links"</span>
@@ -167,7 +172,7 @@ pub(super) fn NetworkMenu() -> impl IntoView {
                 <Entry id="heal-all" label="Heal all" when=move || lab.with(|state| state.snapshot.get().view.has_cut_link()) action=|| Ok(Action::HealAll)/>
             </span>
         </Row>
-        <LinkQualityRow apply=|change| Action::Shape { from: None, to: None, both: true, change }><p>"All links, both ways"</p></LinkQualityRow>
+        <LinkQualityRow apply=|change| Action::Shape { from: None, to: None, both_ways: true, change }><p>"All links, both ways"</p></LinkQualityRow>
         <Row disabled=Signal::stored(messages.is_empty().then_some("No message is on its way."))>
             <label><Select field=message name="message" label="A message on its way" options=messages/><Reason/></label>
             <OpenButton target=move || message_id().map(Selection::Message)/>
@@ -175,7 +180,7 @@ pub(super) fn NetworkMenu() -> impl IntoView {
             <span>
                 <Entry id="drop" label="Drop" action=move || Ok(Action::DropMessage(pick()?))/>
                 <Entry id="double" label="Duplicate" action=move || Ok(Action::DuplicateMessage(pick()?))/>
-                <Entry id="later" label="Delay" submit=true action=move || Ok(Action::DelayMessage { pick: pick()?, by: Span(delay.parse_fixed_point(3)?) })/>
+                <Entry id="later" label="Delay" submit=true action=move || Ok(Action::DelayMessage { selector: pick()?, delay: Span(delay.parse_fixed_point(3)?) })/>
             </span>
         </Row>
         <Row when=!clients.is_empty()>

@@ -82,8 +82,8 @@ pub(super) fn ServerMenu(id: ProcessId) -> impl IntoView {
         <Row>
             <label>"Takes "<NumberField field=delay name="times" label="Time to handle each message, in ms"/>" ms per message"</label>
             <span>
-                <Entry id="slow" label="Slow down" submit=true action=move || Ok(Action::Slow { who: id.into(), times: delay.parse_fixed_point(0)? })/>
-                <Entry id="quick" label="Full speed" when=server.condition_signal(|node| node.machine.slowdown_factor > 0) action=move || Ok(Action::Slow { who: id.into(), times: 0 })/>
+                <Entry id="slow" label="Slow down" submit=true action=move || Ok(Action::Slow { target: id.into(), ms_per_input: delay.parse_fixed_point(0)? })/>
+                <Entry id="quick" label="Full speed" when=server.condition_signal(|node| node.machine.slowdown_factor > 0) action=move || Ok(Action::Slow { target: id.into(), ms_per_input: 0 })/>
             </span>
         </Row>
         <TimerAndClockRows server/>
@@ -108,9 +108,9 @@ fn TimerAndClockRows(server: ServerState) -> impl IntoView {
     let has_heartbeat =
         move || heartbeat_timer().is_some_and(|timer| lab.with(|state| state.lab().scenario.protocol.has_timer(timer)));
     let fire = move |timer: Option<&str>| {
-        Ok(Action::Expire { who: id.into(), timer: timer.ok_or(TARGET_GONE_MESSAGE)?.to_owned() })
+        Ok(Action::Expire { target: id.into(), timer: timer.ok_or(TARGET_GONE_MESSAGE)?.to_owned() })
     };
-    let set_clock = move |change| Ok(Action::SetClock { who: id.into(), change });
+    let set_clock = move |change| Ok(Action::SetClock { target: id.into(), change });
     view! {
         <Row when=has_elections disabled=server.disabled_reason_unless(|node| node.election_timer.is_some(), "It isn’t running.")>
             <span>"Its "{election_timer}" timer"<Reason/></span>
@@ -144,13 +144,13 @@ fn DiskRows(server: ServerState) -> impl IntoView {
                 "Power fails mid-write: "<NumberField field=kept name="kept" label="How many unsynced writes reach the disk"/>
                 {move || format!(" of {} writes reach the disk", server.with_node(|node| node.machine.unsynced_writes))}
             </label>
-            <Entry id="torn" label="Crash" submit=true action=move || Ok(Action::CrashTorn { who: id.into(), kept: kept.parse_fixed_point(0)? })/>
+            <Entry id="torn" label="Crash" submit=true action=move || Ok(Action::CrashTorn { target: id.into(), kept_writes: kept.parse_fixed_point(0)? })/>
         </Row>
         <Row>
             <span>{move || if fakes_fsync.get() { "Its disk only pretends to sync" } else { "Its disk works" }}</span>
             <span>
-                <Entry id="lie" label="Fake fsync" when=move || !fakes_fsync.get() action=move || Ok(Action::SetFsync { who: id.into(), lies: true })/>
-                <Entry id="sync" label="Repair" when=fakes_fsync action=move || Ok(Action::SetFsync { who: id.into(), lies: false })/>
+                <Entry id="lie" label="Fake fsync" when=move || !fakes_fsync.get() action=move || Ok(Action::SetFsync { target: id.into(), is_lying: true })/>
+                <Entry id="sync" label="Repair" when=fakes_fsync action=move || Ok(Action::SetFsync { target: id.into(), is_lying: false })/>
             </span>
         </Row>
         <Row disabled=server.disabled_reason_unless(|node| node.status == Status::Down, "Crash it first.")>

@@ -236,8 +236,9 @@ impl Playground {
     pub(super) fn default_lab_for(self, protocol: &str) -> Result<(Lab, String), String> {
         let start =
             self.find_element(&format!("[data-start][value=\"{protocol}\"]")).ok_or("the page has no such protocol")?;
-        let (lab, _) = labs::decode_own(&decode_base64url(&attribute(&start, "data-start")).unwrap_or_default())
-            .map_err(|bad| bad.to_string())?;
+        let (lab, _) =
+            labs::decode_trusted_lab(&decode_base64url(&attribute(&start, "data-start")).unwrap_or_default())
+                .map_err(|bad| bad.to_string())?;
         Ok((lab, attribute(&start, "data-start-places")))
     }
 
@@ -258,7 +259,7 @@ impl Playground {
         let lab = presentation::build_lab(&start, scenario.clone(), at);
         let mut run = lab.start();
         let lesson_text = presentation::drawings_for(&lab, &run);
-        let code = labs::encode(&lab);
+        let code = labs::encode_lab(&lab);
         // The key under the stage explains the marks that there are once the system is at work.
         if scenario.protocol.has_kv_clients() {
             run.seek(at.min(start.poster));

@@ -1,7 +1,7 @@
 //! The state of a repair's page, and its jobs for the worker.
 
 use labs::attack::repair::{Exercise, Task, add_warnings};
-use labs::attack::{Outcome, Report, from_text, to_text};
+use labs::attack::{Outcome, Report, decode_message, encode_message};
 use leptos::prelude::*;
 use model::view::sequence::{Sequence, StateChange, Step, Warning};
 use sim::Span;
@@ -124,7 +124,7 @@ impl Workbench {
     pub(super) fn new(root: &Element) -> Option<Self> {
         let field = find(root, "textarea[data-source]")?;
         let bench = Self {
-            exercise: StoredValue::new(from_text(&attribute(root, "data-repair"))?),
+            exercise: StoredValue::new(decode_message(&attribute(root, "data-repair"))?),
             source: RwSignal::new(field_value(&field)),
             script_textarea: StoredValue::new_local(field),
             syntax_error: RwSignal::default(),
@@ -238,7 +238,7 @@ impl Workbench {
 
     fn start_worker_task(self, task: Task, origin: Origin) {
         let source = self.source.get_untracked();
-        let job = to_text(&(&self.exercise.read_value().schedules, &source, &task));
+        let job = encode_message(&(&self.exercise.read_value().schedules, &source, &task));
         self.job.set_value(Some((source, task, origin)));
         self.progress.write().failure = None;
         // A worker that can't be started reports at once, and a report may start another job.
@@ -258,13 +258,13 @@ impl Workbench {
                 add_warnings(&mut known.1, more);
             }),
             (Report::Schedule(code), _) => self.run_codes.write_value().push(code),
-            (Report::Extent(outage, requests), _) => self.extent.set((outage, requests)),
+            (Report::Coverage(outage, requests), _) => self.extent.set((outage, requests)),
             (Report::Growth(field, entries), _) => self.growth.set(Some((field, entries))),
             (Report::LinkedScript(script), Task::ReadLink(code)) => {
                 self.linked.set(Some((code, script)));
                 self.show_pane(Pane::Script);
             }
-            (Report::Replayed { code, sequence, facts }, _) => {
+            (Report::Replayed { code, sequence, violation: facts }, _) => {
                 let is_uneventful = origin == Origin::Example && facts.is_none();
                 let step = if is_uneventful { 0 } else { sequence.steps.len().saturating_sub(1) };
                 self.cursor.set(Cursor { step, line: None });

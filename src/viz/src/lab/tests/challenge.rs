@@ -1,11 +1,11 @@
 //! Challenges: passed, lost, and what a reader may use for them.
 
-use check::{Goal, Predicate, Progress};
+use check::{Goal, GoalProgress, Predicate};
 use labs::NamedGoal;
 use labs::{Challenge, Lab, Size};
 use model::scenario::Scheduled;
 use reactive_graph::prelude::*;
-use sim::{Action, By, ProcessId};
+use sim::{Action, Initiator, ProcessId};
 
 use super::{begun, leader, ms, quiet, two_leaders_lab};
 use crate::lab::state::LabState;
@@ -16,7 +16,7 @@ fn asked(goal: Goal) -> LabState {
 }
 
 fn asked_of(lab: Lab, goal: Goal) -> LabState {
-    let solution = vec![Scheduled { at: ms(1_000), by: By::Reader, action: Action::HealAll }];
+    let solution = vec![Scheduled { at: ms(1_000), by: Initiator::Reader, action: Action::HealAll }];
     let challenge = Challenge {
         goal: "Do it.".to_owned(),
         goals: vec![NamedGoal { text: "It is done".to_owned(), goal }],
@@ -31,7 +31,7 @@ fn asked_of(lab: Lab, goal: Goal) -> LabState {
 }
 
 fn passed(state: &LabState) -> bool {
-    state.attempt.get().progress.as_ref().is_some_and(Progress::passed)
+    state.attempt.get().progress.as_ref().is_some_and(GoalProgress::is_passed)
 }
 
 /// Crashes whoever leads after a second.
@@ -59,14 +59,14 @@ fn a_challenge_is_passed_by_what_the_run_shows_and_its_shortest_trace_is_found()
     assert!(state.continue_minimizing(|| true), "no time, no result");
     assert!(!state.continue_minimizing(|| false));
     let enough = state.attempt.get().solution.and_then(|trace| trace.minimal_actions).expect("the search has ended");
-    let wanted = Scheduled { at: ms(1_000), by: By::Reader, action: Action::Crash(leader.into()) };
+    let wanted = Scheduled { at: ms(1_000), by: Initiator::Reader, action: Action::Crash(leader.into()) };
     assert_eq!(enough, [wanted], "the read was not needed");
 }
 
 #[test]
 fn a_challenge_that_is_lost_is_open_again_before_what_lost_it() {
     let state = asked(Goal::Keep(Predicate::ElectionsAtMost(1)));
-    let lost = || state.attempt.get().progress.as_ref().is_some_and(Progress::lost);
+    let lost = || state.attempt.get().progress.as_ref().is_some_and(GoalProgress::is_lost);
     crash_leader(&state);
     state.seek(ms(3_000));
     assert!(lost());

@@ -2,7 +2,7 @@
 
 use model::view::Status;
 use reactive_graph::prelude::*;
-use sim::{By, ProcessId, Span};
+use sim::{Initiator, ProcessId, Span};
 
 use super::{begun, leader, ms, parted, quiet, status};
 use crate::lab::comparison_targets::ComparisonTarget;
@@ -14,7 +14,9 @@ const B: ProcessId = ProcessId(1);
 
 /// When the reader did something in this run.
 fn acts(state: &LabState) -> Vec<u64> {
-    state.with_script(|script| script.iter().filter(|act| act.by == By::Reader).map(|act| act.at.0 / 1_000).collect())
+    state.with_script(|script| {
+        script.iter().filter(|act| act.by == Initiator::Reader).map(|act| act.at.0 / 1_000).collect()
+    })
 }
 
 #[test]
@@ -73,8 +75,8 @@ fn what_the_lesson_would_do_can_be_taken_out() {
 #[test]
 fn the_lessons_own_run_is_recognised() {
     let mut state = parted();
-    let said = |text: &str| labs::Said { at: ms(0), text: text.to_owned(), ..Default::default() };
-    state.lesson_text.says = vec![said("The cable is cut.")];
+    let said = |text: &str| labs::LessonSentence { at: ms(0), text: text.to_owned(), ..Default::default() };
+    state.lesson_text.sentences = vec![said("The cable is cut.")];
     state.seek(ms(1_000));
     assert_eq!(state.lesson_sentence_at(state.now()).map(|said| &*said.text), Some("The cable is cut."));
     state.crash_or_restart(A);
@@ -209,7 +211,11 @@ fn time_that_is_skipped_comes_after_the_span_that_plays() {
 #[test]
 fn an_act_of_the_readers_takes_back_what_the_lesson_would_say_of_its_experiment() {
     let state = begun(quiet());
-    state.experiment_outcome.replace(Some(labs::Said { at: ms(500), text: "So.".to_owned(), ..Default::default() }));
+    state.experiment_outcome.replace(Some(labs::LessonSentence {
+        at: ms(500),
+        text: "So.".to_owned(),
+        ..Default::default()
+    }));
     state.play_to(Some((ms(500), 1)));
     state.advance(Span::from_millis(510));
     state.pause_if_stop_reached();

@@ -1,6 +1,6 @@
 //! What "Why?" is about, beside a lesson's sentence.
 
-use labs::Said;
+use labs::LessonSentence;
 
 use super::{ms, parted};
 
@@ -9,7 +9,12 @@ fn explained(why: &str, now: u64) -> Option<String> {
     let state = parted();
     state.seek(ms(5_000));
     state.seek(ms(now));
-    let said = Said { at: ms(3_000), text: "It leads a new term.".to_owned(), why: why.to_owned(), ..Said::default() };
+    let said = LessonSentence {
+        at: ms(3_000),
+        text: "It leads a new term.".to_owned(),
+        why: why.to_owned(),
+        ..LessonSentence::default()
+    };
     let event = state.event_to_explain(Some(&said))?;
     state.with_run(|run| run.event(event)).map(|event| event.text)
 }

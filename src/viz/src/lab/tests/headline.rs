@@ -27,7 +27,7 @@ fn no_lab_opens_by_announcing_a_request_that_is_under_way() {
     let mut stale = Vec::new();
     for block in course_labs() {
         let lab = block.opening();
-        let Some(said) = block.lesson_text.says.iter().rfind(|said| said.at <= lab.poster) else { continue };
+        let Some(said) = block.lesson_text.sentences.iter().rfind(|said| said.at <= lab.poster) else { continue };
         let mut since = lab.scenario.script.iter().filter(|act| (said.at..lab.poster).contains(&act.at));
         if said.text.contains("about to") && since.any(|act| matches!(act.action, Action::Request { .. })) {
             stale.push(&said.text);

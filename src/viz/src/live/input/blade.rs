@@ -68,7 +68,7 @@ pub(super) fn toggle_link(state: &LabState, scene: &Scene, a: ProcessId, b: Proc
         return state.partition(&[vec![route.caller], route.callees.clone()]);
     }
     for &callee in &route.callees {
-        state.apply_action(Action::Heal { from: route.caller.into(), to: callee.into(), both: true });
+        state.apply_action(Action::Heal { from: route.caller.into(), to: callee.into(), both_ways: true });
     }
 }
 

@@ -69,19 +69,19 @@ fn check_consistency(of: Vec<OpRecord>, snapshot: &Snapshot) -> ConsistencyVerdi
             .find(|client| client.id == id)
             .map_or_else(String::new, |client| client.name.clone())
     };
-    let made = ClientHistory::of(&of, snapshot.view.at, &name);
+    let made = ClientHistory::from_records(&of, snapshot.view.at, &name);
     let unjudged = |head: String| ConsistencyVerdict {
         strongest_model: "unknown",
         headline: head,
         ..ConsistencyVerdict::default()
     };
-    let judged = match made.judge(&Level::ALL) {
+    let judged = match made.check(&Level::ALL) {
         // The page shows no verdict in this case.
         _ if !snapshot.view.is_plain_store => unjudged("Not judged.".to_owned()),
         Err(why) => unjudged(["Not judged: ", &why, "."].concat()),
         Ok(report) => match report.verdict(Level::Linearizable) {
             Some(Verdict::Holds) => ConsistencyVerdict {
-                strongest_model: Level::Linearizable.word(),
+                strongest_model: Level::Linearizable.name(),
                 headline: "Linearizable up to now.".to_owned(),
                 explanation: vec!["One order of all operations fits every answer, and real time.".to_owned()],
                 ..ConsistencyVerdict::default()
@@ -101,8 +101,8 @@ fn not_linearizable_verdict(
     now: Time,
 ) -> ConsistencyVerdict {
     let strongest = report.strongest();
-    let names: Vec<String> = strongest.iter().map(|level| level.phrase().to_owned()).collect();
-    let unjudged = report.verdicts.iter().any(|(_, verdict)| matches!(verdict, Verdict::NotJudged { .. }));
+    let names: Vec<String> = strongest.iter().map(|level| level.adjective().to_owned()).collect();
+    let unjudged = report.verdicts.iter().any(|(_, verdict)| matches!(verdict, Verdict::Unsupported { .. }));
     let rest = match names.len() {
         0 if unjudged => {
             "Models weaker than sequential consistency are not judged where something is appended.".to_owned()
@@ -110,10 +110,10 @@ fn not_linearizable_verdict(
         0 => "None of the weaker models that are judged holds either.".to_owned(),
         _ => ["The strongest that holds: it is ", &join_with_and(&names), "."].concat(),
     };
-    let places = witness.core.iter().filter_map(|&op| made.records.get(op as usize).copied());
+    let places = witness.counterexample.iter().filter_map(|&op| made.record_indexes.get(op as usize).copied());
     let nth = |place: usize| of[..place].iter().filter(|record| record.id.client == of[place].id.client).count();
     ConsistencyVerdict {
-        strongest_model: strongest.first().map_or("none", |level| level.word()),
+        strongest_model: strongest.first().map_or("none", |level| level.name()),
         headline: "Not linearizable.".to_owned(),
         explanation: vec![witness.sentence.clone(), rest],
         conflicting_ops: places.map(|place| (of[place].id.client, nth(place))).collect(),
@@ -123,7 +123,7 @@ fn not_linearizable_verdict(
 }
 
 fn conflict_window(history: &History, witness: &Witness, now: Time) -> Option<(Time, Time)> {
-    let ops = || witness.core.iter().map(|&op| &history.ops()[op as usize]);
+    let ops = || witness.counterexample.iter().map(|&op| &history.ops()[op as usize]);
     let from = ops().map(|op| op.invoked.time).min()?;
     let to = ops().map(|op| op.ended.map_or(now.0, |ended| ended.time)).max()?;
     Some((Time(from), Time(to)))

@@ -1,7 +1,7 @@
 //! A history's picture: a lane for each process and a bar for each operation. Writes are solid, reads are hollow,
 //! and unanswered operations are open-ended.
 
-use labs::board::{Act, Board};
+use labs::history_exercise::{HistoryExercise, Operation};
 use maud::{Markup, html};
 
 use super::pins::linearization_points;
@@ -41,16 +41,16 @@ impl PictureWidth {
     }
 
     /// Returns a history's scale of time, to the right of its names.
-    fn scale(self, board: &Board) -> Scale {
-        let left = margin_for(&mut board.processes.iter().map(String::as_str)) + NAME_GAP;
-        Scale::new((0.0, board.until as f32), left.max(LEFT_MARGIN), self.px() - RIGHT_MARGIN)
+    fn scale(self, exercise: &HistoryExercise) -> Scale {
+        let left = margin_for(&mut exercise.processes.iter().map(String::as_str)) + NAME_GAP;
+        Scale::new((0.0, exercise.until as f32), left.max(LEFT_MARGIN), self.px() - RIGHT_MARGIN)
     }
 
     /// Converts an x to a time.
     #[cfg(any(feature = "csr", test))]
-    pub fn time_at_x(self, board: &Board, x: f32) -> u32 {
-        let Scale { start, end, .. } = self.scale(board);
-        Scale::new((start, end), 0.0, board.until as f32).at(x).round() as u32
+    pub fn time_at_x(self, exercise: &HistoryExercise, x: f32) -> u32 {
+        let Scale { start, end, .. } = self.scale(exercise);
+        Scale::new((start, end), 0.0, exercise.until as f32).at(x).round() as u32
     }
 }
 
@@ -61,9 +61,9 @@ const RIGHT_MARGIN: f32 = 16.0;
 /// What a history's picture is drawn from.
 pub struct HistoryPicture<'a> {
     /// The history as the lesson gives it.
-    pub board: &'a Board,
+    pub exercise: &'a HistoryExercise,
     /// The operations, with the reader's changes.
-    pub operations: &'a [Act],
+    pub operations: &'a [Operation],
     /// Each consistency model's verdict on them.
     pub verdicts: &'a Verdicts,
     /// An index into `operations`.
@@ -75,11 +75,11 @@ pub struct HistoryPicture<'a> {
 impl HistoryPicture<'_> {
     /// Draws the SVG. Optional elements are in permanent groups, so patching never replaces a touched or focused one.
     pub fn draw(&self, width: PictureWidth, class: &str) -> Markup {
-        let lanes = self.board.processes.len();
+        let lanes = self.exercise.processes.len();
         let foot = FIRST_LANE_Y + LANE_HEIGHT * lanes as f32 - LANE_HEIGHT / 2.0 + 8.0;
-        let (scale, canvas) = (width.scale(self.board), &mut Canvas::new((width.px(), foot + 22.0), Metrics::DESK));
+        let (scale, canvas) = (width.scale(self.exercise), &mut Canvas::new((width.px(), foot + 22.0), Metrics::DESK));
         let (left, right) = (scale.start, scale.end);
-        for (row, name) in self.board.processes.iter().enumerate() {
+        for (row, name) in self.exercise.processes.iter().enumerate() {
             canvas.styled_text(
                 Anchor::start(point(2.0, FIRST_LANE_Y + LANE_HEIGHT * row as f32)),
                 &lane_name(name, "", &[]),
@@ -111,22 +111,25 @@ impl HistoryPicture<'_> {
 
     /// Returns an arrow to each read from the write that it saw, if that is unique and in another lane.
     fn reads_from_arrows_path(&self, scale: Scale) -> Path {
-        let until = self.board.until;
-        let spot = |act: &Act, side: f32| {
+        let until = self.exercise.until;
+        let spot = |operation: &Operation, side: f32| {
             (
-                scale.at((act.from + act.to.unwrap_or(until)) as f32 / 2.0),
-                FIRST_LANE_Y + LANE_HEIGHT * f32::from(act.by) + side * (BAR_HALF_HEIGHT + 1.0),
+                scale.at((operation.from + operation.to.unwrap_or(until)) as f32 / 2.0),
+                FIRST_LANE_Y + LANE_HEIGHT * f32::from(operation.process) + side * (BAR_HALF_HEIGHT + 1.0),
             )
         };
         let mut path = Path::default();
-        for read in self.operations.iter().filter(|act| !act.does.writes && act.to.is_some()) {
-            let wrote =
-                |act: &&Act| act.does.writes && (&act.does.key, &act.does.value) == (&read.does.key, &read.does.value);
+        for read in self.operations.iter().filter(|operation| !operation.access.is_write && operation.to.is_some()) {
+            let wrote = |operation: &&Operation| {
+                operation.access.is_write
+                    && (&operation.access.key, &operation.access.value) == (&read.access.key, &read.access.value)
+            };
             let mut writes = self.operations.iter().filter(wrote);
-            let (Some(write), None) = (writes.next().filter(|write| write.by != read.by), writes.next()) else {
+            let (Some(write), None) = (writes.next().filter(|write| write.process != read.process), writes.next())
+            else {
                 continue;
             };
-            let down = if write.by < read.by { 1.0 } else { -1.0 };
+            let down = if write.process < read.process { 1.0 } else { -1.0 };
             let ((x, y), (to_x, to_y)) = (spot(write, down), spot(read, -down));
             let length = (to_x - x).hypot(to_y - y);
             let (along_x, along_y) = ((to_x - x) / length * 8.0, (to_y - y) / length * 8.0);
@@ -140,12 +143,12 @@ impl HistoryPicture<'_> {
 
     /// Returns a pin at each linearization point, and its tick on the time axis.
     fn linearization_pins_path(&self, scale: Scale, foot: f32) -> Path {
-        let until = self.board.until;
+        let until = self.exercise.until;
         let mut path = Path::default();
         for (place, at) in
             if self.verdicts.is_linearizable { linearization_points(self.operations, until) } else { Vec::new() }
         {
-            let (x, y) = (scale.at(at), FIRST_LANE_Y + LANE_HEIGHT * f32::from(self.operations[place].by));
+            let (x, y) = (scale.at(at), FIRST_LANE_Y + LANE_HEIGHT * f32::from(self.operations[place].process));
             path.circle(x, y - BAR_HALF_HEIGHT - 8.0, 3.0)
                 .move_to(x, y - BAR_HALF_HEIGHT - 5.0)
                 .vertical_to(y + BAR_HALF_HEIGHT + 7.0)
@@ -156,20 +159,23 @@ impl HistoryPicture<'_> {
     }
 
     fn draw_operation_bar(&self, canvas: &mut Canvas, place: usize, scale: Scale) -> Markup {
-        let act = &self.operations[place];
-        let y = FIRST_LANE_Y + LANE_HEIGHT * f32::from(act.by);
-        let (x, end) = (scale.at(act.from as f32), scale.at(act.to.unwrap_or(self.board.until) as f32));
-        let several = self.operations.iter().any(|other| other.does.key != self.operations[0].does.key);
-        let fits =
-            |text: &str| Metrics::DESK.width(BAR_TEXT, text) + if act.to.is_some() { 8.0 } else { 19.0 } <= end - x;
-        let text =
-            ["nothing", "–"].map(|nothing| bar_label_text(act, several, nothing)).into_iter().find(|text| fits(text));
+        let operation = &self.operations[place];
+        let y = FIRST_LANE_Y + LANE_HEIGHT * f32::from(operation.process);
+        let (x, end) = (scale.at(operation.from as f32), scale.at(operation.to.unwrap_or(self.exercise.until) as f32));
+        let several = self.operations.iter().any(|other| other.access.key != self.operations[0].access.key);
+        let fits = |text: &str| {
+            Metrics::DESK.width(BAR_TEXT, text) + if operation.to.is_some() { 8.0 } else { 19.0 } <= end - x
+        };
+        let text = ["nothing", "–"]
+            .map(|nothing| bar_label_text(operation, several, nothing))
+            .into_iter()
+            .find(|text| fits(text));
         // The hollow bar already marks a read.
         let text = text.or_else(|| {
-            Some(bar_label_text(act, true, "–").replace("read", "").replace(' ', "")).filter(|text| fits(text))
+            Some(bar_label_text(operation, true, "–").replace("read", "").replace(' ', "")).filter(|text| fits(text))
         });
         let room = text.is_some();
-        let text = text.unwrap_or_else(|| bar_label_text(act, several, "–"));
+        let text = text.unwrap_or_else(|| bar_label_text(operation, several, "–"));
         let bar = Rect::between(point(x, y - BAR_HALF_HEIGHT), point(end, y + BAR_HALF_HEIGHT));
         if !room {
             let label =
@@ -180,7 +186,7 @@ impl HistoryPicture<'_> {
         let mut write = |style, x, text| {
             canvas.text_in_group(Point::default(), Anchor::start(point(x, y)), &Wording::new(style, text))
         };
-        let edge = match act.to {
+        let edge = match operation.to {
             Some(_) => [
                 "M",
                 &format_coord(x),
@@ -210,14 +216,14 @@ impl HistoryPicture<'_> {
         // Each end of a bar has a grip that is wide enough for a finger.
         let inner = ((end - x) / 3.0).min(14.0);
         html! {
-            g.hop.is-write[act.does.writes].is-open[act.to.is_none()].is-picked[picked] data-act=(place) tabindex=[self.is_editable.then_some("0")]
+            g.hop.is-write[operation.access.is_write].is-open[operation.to.is_none()].is-picked[picked] data-act=(place) tabindex=[self.is_editable.then_some("0")]
                 role=[self.is_editable.then_some("button")] aria-pressed=[self.is_editable.then_some(if picked { "true" } else { "false" })]
-                aria-label=[self.is_editable.then(|| [self.operation_description(place).as_str(), ": ", &text, if act.to.is_none() { " ?" } else { "" }].concat())] {
+                aria-label=[self.is_editable.then(|| [self.operation_description(place).as_str(), ": ", &text, if operation.to.is_none() { " ?" } else { "" }].concat())] {
                 @if self.is_editable { rect.hop-hit x=(Coord(x - 4.0)) y=(Coord(y - TOUCH_HALF_HEIGHT)) width=(Coord(end - x + 8.0)) height=(Coord(2.0 * TOUCH_HALF_HEIGHT)) {} }
                 path.hop-box d=(edge) {}
                 g { @if core { rect.misfit-op x=(Coord(x - 4.0)) y=(Coord(y - BAR_HALF_HEIGHT - 4.0)) width=(Coord(end - x + 8.0)) height=(Coord(2.0 * BAR_HALF_HEIGHT + 8.0)) {} } }
                 g { @if room { (write(BAR_TEXT, x + 5.0, &*text)) } }
-                g { @if act.to.is_none() { (write(BAR_TEXT.class("is-asking"), end - 12.0, "?")) } }
+                g { @if operation.to.is_none() { (write(BAR_TEXT.class("is-asking"), end - 12.0, "?")) } }
                 @if self.is_editable {
                     rect.hop-focus x=(Coord(x - 7.0)) y=(Coord(y - BAR_HALF_HEIGHT - 7.0)) width=(Coord(end - x + 14.0)) height=(Coord(2.0 * BAR_HALF_HEIGHT + 14.0)) {}
                     g { @if picked { path.hop-brackets d=(selection_brackets_path(x - 7.0, y - BAR_HALF_HEIGHT - 7.0, end + 7.0, y + BAR_HALF_HEIGHT + 7.0)) {} } }
@@ -230,18 +236,18 @@ impl HistoryPicture<'_> {
 
     /// Describes an operation.
     fn operation_description(&self, place: usize) -> String {
-        let act = &self.operations[place];
-        let who = self.board.processes.get(usize::from(act.by)).map_or("", String::as_str);
-        let value = if act.does.value.is_empty() { "nothing" } else { &act.does.value };
-        let key = &act.does.key;
-        let what = match (act.does.writes, act.to) {
+        let operation = &self.operations[place];
+        let who = self.exercise.processes.get(usize::from(operation.process)).map_or("", String::as_str);
+        let value = if operation.access.value.is_empty() { "nothing" } else { &operation.access.value };
+        let key = &operation.access.key;
+        let what = match (operation.access.is_write, operation.to) {
             (true, _) => [" writes ", value, " to ", key].concat(),
             (false, Some(_)) => [" reads ", key, " and finds ", value].concat(),
             (false, None) => [" reads ", key].concat(),
         };
-        let times = match act.to {
-            Some(to) => [", from ", &act.from.to_string(), " to ", &to.to_string()].concat(),
-            None => [", from ", &act.from.to_string(), ", never answered"].concat(),
+        let times = match operation.to {
+            Some(to) => [", from ", &operation.from.to_string(), " to ", &to.to_string()].concat(),
+            None => [", from ", &operation.from.to_string(), ", never answered"].concat(),
         };
         let core = if self.verdicts.conflicting_ops.contains(&place) { "; can’t be ordered" } else { "" };
         [who, &what, &times, core].concat()
@@ -257,14 +263,14 @@ impl HistoryPicture<'_> {
 }
 
 /// Returns a bar's label. `nothing` is the text for an empty value.
-fn bar_label_text(act: &Act, several: bool, nothing: &str) -> String {
-    let does = &act.does;
-    let value = if does.value.is_empty() { nothing } else { &does.value };
-    match (does.writes, act.to, several) {
-        (true, ..) => [&*does.key, " = ", value].concat(),
+fn bar_label_text(operation: &Operation, several: bool, nothing: &str) -> String {
+    let access = &operation.access;
+    let value = if access.value.is_empty() { nothing } else { &access.value };
+    match (access.is_write, operation.to, several) {
+        (true, ..) => [&*access.key, " = ", value].concat(),
         // An unanswered read has no result.
-        (false, None, _) => ["read ", &*does.key].concat(),
-        (false, Some(_), true) => ["read ", &*does.key, ": ", value].concat(),
+        (false, None, _) => ["read ", &*access.key].concat(),
+        (false, Some(_), true) => ["read ", &*access.key, ": ", value].concat(),
         (false, Some(_), false) => ["read ", value].concat(),
     }
 }
@@ -291,10 +297,11 @@ mod tests {
 
     #[test]
     fn a_place_is_the_moment_that_stands_there() {
-        let board = &Board { until: 100, ..crate::lab::fixture::course_boards().next().unwrap().clone() };
+        let exercise =
+            &HistoryExercise { until: 100, ..crate::lab::fixture::course_history_exercises().next().unwrap().clone() };
         for width in [PictureWidth::Column, PictureWidth::Narrow] {
             for at in [0, 1, 37, 99, 100] {
-                assert_eq!(width.time_at_x(board, width.scale(board).at(at as f32)), at);
+                assert_eq!(width.time_at_x(exercise, width.scale(exercise).at(at as f32)), at);
             }
         }
     }

@@ -1,7 +1,7 @@
 //! The history editor's state: the operations, the selection and the undo stack. A process runs one operation at a
 //! time, so its operations never overlap or touch.
 
-use labs::board::{ACTS_MAX, Act, Board, Does, WORD_MAX};
+use labs::history_exercise::{Access, HistoryExercise, KEY_VALUE_CHARS_MAX, OPERATIONS_MAX, Operation};
 
 /// The minimum duration.
 const DURATION_MIN: u32 = 2;
@@ -25,20 +25,26 @@ pub enum DragHandle {
 #[derive(Clone, Debug)]
 pub struct HistoryEditor {
     /// The history as the lesson gives it.
-    pub board: Board,
+    pub exercise: HistoryExercise,
     /// The operations, with the reader's changes.
-    pub operations: Vec<Act>,
+    pub operations: Vec<Operation>,
     /// An index into `operations`.
     pub selected: Option<usize>,
     /// Whether the solution has been shown since the last undo or reset.
     pub shows_solution: bool,
-    undo_stack: Vec<Vec<Act>>,
+    undo_stack: Vec<Vec<Operation>>,
 }
 
 impl HistoryEditor {
     /// Starts with the lesson's history.
-    pub fn new(board: Board) -> Self {
-        Self { operations: board.acts.clone(), board, selected: None, shows_solution: false, undo_stack: Vec::new() }
+    pub fn new(exercise: HistoryExercise) -> Self {
+        Self {
+            operations: exercise.operations.clone(),
+            exercise,
+            selected: None,
+            shows_solution: false,
+            undo_stack: Vec::new(),
+        }
     }
 
     /// Whether there is a change to undo.
@@ -48,11 +54,11 @@ impl HistoryEditor {
 
     /// Whether the history is still the lesson's.
     pub fn is_unchanged(&self) -> bool {
-        self.operations == self.board.acts
+        self.operations == self.exercise.operations
     }
 
     /// Pushes `before` onto the undo stack if the operations have changed.
-    pub fn push_undo(&mut self, before: Vec<Act>) {
+    pub fn push_undo(&mut self, before: Vec<Operation>) {
         if before != self.operations {
             self.undo_stack.push(before);
             let surplus = self.undo_stack.len().saturating_sub(PAST_MAX);
@@ -78,36 +84,37 @@ impl HistoryEditor {
 
     /// Goes back to the lesson's history. That can be undone.
     pub fn reset(&mut self) {
-        self.apply_undoable_change(|editor| editor.operations.clone_from(&editor.board.acts));
+        self.apply_undoable_change(|editor| editor.operations.clone_from(&editor.exercise.operations));
         (self.selected, self.shows_solution) = (None, false);
     }
 
     /// Replaces the operations, and selects the first that differs from the lesson's.
-    pub fn replace_operations(&mut self, acts: Vec<Act>) {
-        self.selected = acts.iter().zip(&self.board.acts).position(|(new, own)| new != own);
-        self.apply_undoable_change(|editor| editor.operations = acts);
+    pub fn replace_operations(&mut self, operations: Vec<Operation>) {
+        self.selected = operations.iter().zip(&self.exercise.operations).position(|(new, own)| new != own);
+        self.apply_undoable_change(|editor| editor.operations = operations);
     }
 
     /// Returns the keys in use, and an unused one.
     pub fn key_choices(&self) -> Vec<String> {
-        let mut keys = self.used_keys_or_values(|does| &does.key);
+        let mut keys = self.used_keys_or_values(|access| &access.key);
         keys.extend(["x", "y", "z"].map(str::to_owned).into_iter().find(|key| !keys.contains(key)));
         keys
     }
 
     /// Returns the values in use, an unused one and, for a read, the empty value.
     pub fn value_choices(&self) -> Vec<String> {
-        let mut values = self.used_keys_or_values(|does| &does.value);
+        let mut values = self.used_keys_or_values(|access| &access.value);
         values.extend(Some(self.lowest_unused_value()).filter(|next| !values.contains(next)));
-        if self.selected.and_then(|place| self.operations.get(place)).is_none_or(|act| !act.does.writes) {
+        if self.selected.and_then(|place| self.operations.get(place)).is_none_or(|operation| !operation.access.is_write)
+        {
             values.insert(0, String::new());
         }
         values
     }
 
-    fn used_keys_or_values(&self, word: fn(&Does) -> &String) -> Vec<String> {
+    fn used_keys_or_values(&self, word: fn(&Access) -> &String) -> Vec<String> {
         let mut words = Vec::new();
-        for word in self.board.acts.iter().chain(&self.operations).map(|act| word(&act.does)) {
+        for word in self.exercise.operations.iter().chain(&self.operations).map(|operation| word(&operation.access)) {
             if !word.is_empty() && !words.contains(word) {
                 words.push(word.clone());
             }
@@ -117,29 +124,33 @@ impl HistoryEditor {
 
     /// Shows the challenge's solution.
     pub fn show_solution(&mut self) {
-        if let Some(aim) = &self.board.aim {
-            let solution = aim.solution.clone();
+        if let Some(challenge) = &self.exercise.challenge {
+            let solution = challenge.solution.clone();
             self.apply_undoable_change(|editor| editor.operations = solution);
             (self.selected, self.shows_solution) = (None, true);
         }
     }
 
-    /// Returns an operation's end time, or `board.until` if it is unanswered.
-    fn operation_end_time(&self, act: &Act) -> u32 {
-        act.to.unwrap_or(self.board.until)
+    /// Returns an operation's end time, or `exercise.until` if it is unanswered.
+    fn operation_end_time(&self, operation: &Operation) -> u32 {
+        operation.to.unwrap_or(self.exercise.until)
     }
 
     /// Returns the interval between an operation's neighbours in its lane.
     fn interval_between_neighbours(&self, place: usize) -> (u32, u32) {
-        let act = &self.operations[place];
-        let others = || self.operations.iter().enumerate().filter(|(n, other)| *n != place && other.by == act.by);
+        let operation = &self.operations[place];
+        let others = || {
+            self.operations.iter().enumerate().filter(|(n, other)| *n != place && other.process == operation.process)
+        };
         let low = others()
-            .filter(|(_, other)| other.from < act.from)
+            .filter(|(_, other)| other.from < operation.from)
             .map(|(_, other)| self.operation_end_time(other) + 1)
             .max();
-        let high =
-            others().filter(|(_, other)| other.from > act.from).map(|(_, other)| other.from.saturating_sub(1)).min();
-        (low.unwrap_or(0), high.unwrap_or(self.board.until))
+        let high = others()
+            .filter(|(_, other)| other.from > operation.from)
+            .map(|(_, other)| other.from.saturating_sub(1))
+            .min();
+        (low.unwrap_or(0), high.unwrap_or(self.exercise.until))
     }
 
     /// Moves an operation or one of its ends to a time, as far as there is room.
@@ -149,23 +160,25 @@ impl HistoryEditor {
         }
         let (low, high) = self.interval_between_neighbours(place);
         let end = self.operation_end_time(&self.operations[place]);
-        let act = &mut self.operations[place];
-        match (grip, act.to) {
+        let operation = &mut self.operations[place];
+        match (grip, operation.to) {
             (DragHandle::Whole, Some(_)) => {
-                let length = end - act.from;
-                act.from = to.min(high.saturating_sub(length)).max(low);
-                act.to = Some(act.from + length);
+                let length = end - operation.from;
+                operation.from = to.min(high.saturating_sub(length)).max(low);
+                operation.to = Some(operation.from + length);
             }
-            (DragHandle::Whole | DragHandle::From, _) => act.from = to.min(end.saturating_sub(DURATION_MIN)).max(low),
-            (DragHandle::To, _) => act.to = Some(to.min(high).max(act.from + DURATION_MIN)),
+            (DragHandle::Whole | DragHandle::From, _) => {
+                operation.from = to.min(end.saturating_sub(DURATION_MIN)).max(low)
+            }
+            (DragHandle::To, _) => operation.to = Some(to.min(high).max(operation.from + DURATION_MIN)),
         }
     }
 
     /// Moves an operation or one end by `steps` fiftieths of the time axis.
     pub fn nudge_operation(&mut self, place: usize, grip: DragHandle, steps: i32) {
-        let Some(act) = self.operations.get(place) else { return };
-        let now = if grip == DragHandle::To { self.operation_end_time(act) } else { act.from };
-        let step = i32::try_from((self.board.until / 50).max(1)).unwrap_or(1);
+        let Some(operation) = self.operations.get(place) else { return };
+        let now = if grip == DragHandle::To { self.operation_end_time(operation) } else { operation.from };
+        let step = i32::try_from((self.exercise.until / 50).max(1)).unwrap_or(1);
         let to = i32::try_from(now).unwrap_or(0) + steps * step;
         self.apply_undoable_change(|editor| editor.drag_operation(place, grip, u32::try_from(to).unwrap_or(0)));
     }
@@ -173,44 +186,45 @@ impl HistoryEditor {
     /// Sets whether an operation gets a response.
     pub fn set_answered(&mut self, place: usize, answered: bool) {
         let (_, high) = self.interval_between_neighbours(place);
-        let until = self.board.until;
-        let act = &mut self.operations[place];
-        act.to = match answered {
-            true => Some(act.to.unwrap_or((act.from + NEW_OPERATION_DURATION).min(high))),
+        let until = self.exercise.until;
+        let operation = &mut self.operations[place];
+        operation.to = match answered {
+            true => Some(operation.to.unwrap_or((operation.from + NEW_OPERATION_DURATION).min(high))),
             // Only a process's last operation can be unanswered.
             false if high == until => None,
-            false => act.to,
+            false => operation.to,
         };
     }
 
     /// Sets an operation's type, key and value.
-    pub fn set_operation(&mut self, place: usize, does: &Does) {
-        let word = |text: &str| text.chars().filter(|c| !c.is_whitespace()).take(WORD_MAX).collect::<String>();
-        let (key, value) = (word(&does.key), word(&does.value));
-        let key = if key.is_empty() { self.operations[place].does.key.clone() } else { key };
+    pub fn set_operation(&mut self, place: usize, access: &Access) {
+        let word =
+            |text: &str| text.chars().filter(|c| !c.is_whitespace()).take(KEY_VALUE_CHARS_MAX).collect::<String>();
+        let (key, value) = (word(&access.key), word(&access.value));
+        let key = if key.is_empty() { self.operations[place].access.key.clone() } else { key };
         // A write needs a value.
-        let value = if does.writes && value.is_empty() { self.lowest_unused_value() } else { value };
-        self.operations[place].does = Does { writes: does.writes, key, value };
+        let value = if access.is_write && value.is_empty() { self.lowest_unused_value() } else { value };
+        self.operations[place].access = Access { is_write: access.is_write, key, value };
     }
 
     /// Returns the lowest unused number.
     fn lowest_unused_value(&self) -> String {
-        let used = |number: u32| self.operations.iter().any(|act| act.does.value == number.to_string());
+        let used = |number: u32| self.operations.iter().any(|operation| operation.access.value == number.to_string());
         (1..).find(|&number| !used(number)).unwrap_or(1).to_string()
     }
 
     /// Adds an operation in a process's widest gap, or returns why it can't.
     pub fn add_operation(&mut self, by: u8, writes: bool) -> Result<(), &'static str> {
-        if self.operations.len() >= ACTS_MAX {
+        if self.operations.len() >= OPERATIONS_MAX {
             return Err("There is no room for more operations.");
         }
         let mut taken: Vec<(u32, u32)> = self
             .operations
             .iter()
-            .filter(|act| act.by == by)
-            .map(|act| (act.from, self.operation_end_time(act)))
+            .filter(|operation| operation.process == by)
+            .map(|operation| (operation.from, self.operation_end_time(operation)))
             .collect();
-        taken.push((self.board.until + 1, self.board.until + 1));
+        taken.push((self.exercise.until + 1, self.exercise.until + 1));
         taken.sort_unstable();
         let mut widest = (0, 0);
         let mut free = 0;
@@ -226,10 +240,11 @@ impl HistoryEditor {
         }
         let length = NEW_OPERATION_DURATION.min(room);
         let from = widest.0 + (room - length) / 2;
-        let key = self.operations.last().map_or_else(|| "x".to_owned(), |act| act.does.key.clone());
+        let key = self.operations.last().map_or_else(|| "x".to_owned(), |operation| operation.access.key.clone());
         let value = if writes { self.lowest_unused_value() } else { String::new() };
-        let act = Act { by, does: Does { writes, key, value }, from, to: Some(from + length) };
-        self.apply_undoable_change(|editor| editor.operations.push(act));
+        let operation =
+            Operation { process: by, access: Access { is_write: writes, key, value }, from, to: Some(from + length) };
+        self.apply_undoable_change(|editor| editor.operations.push(operation));
         self.selected = Some(self.operations.len() - 1);
         Ok(())
     }
@@ -248,21 +263,25 @@ mod tests {
     use super::*;
     use check::history::Level;
 
-    fn act(by: u8, does: &str, from: u32, to: u32) -> Act {
-        Act { by, does: does.parse().unwrap(), from, to: Some(to) }
+    fn operation(by: u8, access: &str, from: u32, to: u32) -> Operation {
+        Operation { process: by, access: access.parse().unwrap(), from, to: Some(to) }
     }
 
     fn editor() -> HistoryEditor {
-        HistoryEditor::new(Board {
+        HistoryEditor::new(HistoryExercise {
             id: "b".into(),
             title: String::new(),
             number: String::new(),
             caption: String::new(),
             processes: vec!["A".into(), "B".into()],
-            acts: vec![act(0, "write x 1", 10, 30), act(0, "read x 1", 50, 70), act(1, "read x nothing", 20, 40)],
+            operations: vec![
+                operation(0, "write x 1", 10, 30),
+                operation(0, "read x 1", 50, 70),
+                operation(1, "read x nothing", 20, 40),
+            ],
             until: 100,
-            ask: Level::ALL.to_vec(),
-            aim: None,
+            levels: Level::ALL.to_vec(),
+            challenge: None,
         })
     }
 
@@ -325,13 +344,17 @@ mod tests {
     fn a_new_operation_goes_where_there_is_most_room() {
         let mut editor = editor();
         editor.add_operation(1, true).unwrap();
-        assert_eq!((span(&editor, 3), editor.operations[3].does.value.as_str()), ((60, Some(80)), "2"));
+        assert_eq!((span(&editor, 3), editor.operations[3].access.value.as_str()), ((60, Some(80)), "2"));
         assert_eq!(editor.selected, Some(3));
         editor.remove_operation(3);
         assert_eq!((editor.operations.len(), editor.selected), (3, None));
         while editor.add_operation(1, false).is_ok() {}
-        let mut spans: Vec<_> =
-            editor.operations.iter().filter(|act| act.by == 1).map(|act| (act.from, act.to)).collect();
+        let mut spans: Vec<_> = editor
+            .operations
+            .iter()
+            .filter(|operation| operation.process == 1)
+            .map(|operation| (operation.from, operation.to))
+            .collect();
         spans.sort_unstable();
         assert!(spans.windows(2).all(|pair| pair[0].1 < Some(pair[1].0)), "{spans:?}");
     }
@@ -339,9 +362,12 @@ mod tests {
     #[test]
     fn a_write_writes_something() {
         let mut editor = editor();
-        editor.set_operation(2, &Does { writes: true, key: "a key that is too long".into(), value: " ".into() });
-        assert_eq!(editor.operations[2].does, Does { writes: true, key: "akeythat".into(), value: "2".into() });
-        editor.set_operation(2, &Does { writes: false, key: String::new(), value: String::new() });
-        assert_eq!(editor.operations[2].does, Does { writes: false, key: "akeythat".into(), value: String::new() });
+        editor.set_operation(2, &Access { is_write: true, key: "a key that is too long".into(), value: " ".into() });
+        assert_eq!(editor.operations[2].access, Access { is_write: true, key: "akeythat".into(), value: "2".into() });
+        editor.set_operation(2, &Access { is_write: false, key: String::new(), value: String::new() });
+        assert_eq!(
+            editor.operations[2].access,
+            Access { is_write: false, key: "akeythat".into(), value: String::new() }
+        );
     }
 }

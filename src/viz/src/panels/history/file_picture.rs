@@ -1,6 +1,6 @@
 //! The picture of a history from a file: an overview strip, and below it the relevant operations, enlarged.
 
-use labs::file_report::{Bar, Judged, Role};
+use labs::file_reader_report::{Bar, CheckedHistory, Role};
 use maud::{Markup, html};
 
 use super::draw::BAR_TEXT;
@@ -45,7 +45,7 @@ fn pack_bars(bars: &[&Bar], label: &dyn Fn(&Bar) -> String) -> (Vec<(f32, f32)>,
         let lane_end = bars
             .iter()
             .zip(&spans)
-            .filter(|(bar, _)| bar.who == bars[nth].who)
+            .filter(|(bar, _)| bar.process == bars[nth].process)
             .fold(0.0, |end, (_, span)| f32::max(end, span.1 + BAR_GAP));
         let label_end = spans[nth].0 + Metrics::DESK.width(BAR_TEXT, &label(bars[nth])) + BAR_PADDING;
         x = (x + EVENT_GAP).max(if is_end { label_end } else { lane_end });
@@ -59,7 +59,7 @@ fn lay_out_bars<'a>(all: &'a [Bar], label: &dyn Fn(&Bar) -> String, room: f32) -
     let mut bars: Vec<&Bar> = all.iter().filter(|bar| bar.role != Role::Near).collect();
     for bar in &all[bars.len()..] {
         let lanes = lane_names(bars.iter().copied());
-        if lanes.len() >= LANES_MAX && !lanes.contains(&&*bar.who) {
+        if lanes.len() >= LANES_MAX && !lanes.contains(&&*bar.process) {
             continue;
         }
         bars.push(bar);
@@ -81,7 +81,7 @@ fn lay_out_bars<'a>(all: &'a [Bar], label: &dyn Fn(&Bar) -> String, room: f32) -
 
 /// Returns the processes of these bars in natural order: `C2` before `C10`.
 fn lane_names<'a>(bars: impl Iterator<Item = &'a Bar>) -> Vec<&'a str> {
-    let mut names: Vec<&str> = bars.map(|bar| &*bar.who).collect();
+    let mut names: Vec<&str> = bars.map(|bar| &*bar.process).collect();
     names.sort_by_key(|name| (name.trim_end_matches(|c: char| c.is_ascii_digit()), name.len(), *name));
     names.dedup();
     names
@@ -93,11 +93,14 @@ pub fn client_number(name: &str) -> Option<&str> {
 }
 
 /// Draws a history for a width of `room` px.
-pub fn draw_file_history(Judged { strip, bars, size, core, .. }: &Judged, room: f32) -> Markup {
+pub fn draw_file_history(
+    CheckedHistory { strip, bars, size, core_size: core, .. }: &CheckedHistory,
+    room: f32,
+) -> Markup {
     let (has_keys, is_narrow) = (bars.iter().any(|bar| bar.key != bars[0].key), room < 600.0);
     let label = |bar: &Bar| {
         // Solid and hollow bars already show the type.
-        let what = bar.operand.as_ref().filter(|_| is_narrow).unwrap_or(&bar.what);
+        let what = bar.operand.as_ref().filter(|_| is_narrow).unwrap_or(&bar.label);
         let key = if has_keys {
             Metrics::DESK.truncate(BAR_TEXT, 88.0, bar.key.as_deref().unwrap_or_default()) + ": "
         } else {
@@ -105,7 +108,7 @@ pub fn draw_file_history(Judged { strip, bars, size, core, .. }: &Judged, room: 
         };
         Metrics::DESK.truncate(BAR_TEXT, if is_narrow { 130.0 } else { 318.0 }, &(key + what))
     };
-    let left = 8.0 + margin_for(&mut bars.iter().map(|bar| &*bar.who));
+    let left = 8.0 + margin_for(&mut bars.iter().map(|bar| &*bar.process));
     let strip_width = room - left - RIGHT_MARGIN;
     let (placed, width) = lay_out_bars(bars, &label, strip_width);
     let names = lane_names(placed.iter().map(|one| one.bar));
@@ -114,7 +117,7 @@ pub fn draw_file_history(Judged { strip, bars, size, core, .. }: &Judged, room: 
     let lane_y =
         |who: &str| top + 2.0 + LANE_HEIGHT * (names.iter().position(|name| *name == who).unwrap_or(0) as f32 + 0.5);
     let in_strip = |place: Option<u32>| {
-        Scale::new((0.0, strip.places as f32), left, left + strip_width).at(place.unwrap_or(0) as f32)
+        Scale::new((0.0, strip.last_position as f32), left, left + strip_width).at(place.unwrap_or(0) as f32)
     };
     let first = in_strip(placed.iter().map(|one| one.bar.from).min());
     let last = in_strip(placed.iter().map(|one| one.bar.to).max()).max(first + 3.0);
@@ -143,7 +146,7 @@ pub fn draw_file_history(Judged { strip, bars, size, core, .. }: &Judged, room: 
             @for who in &names {
                 path.board-lane d={ "M" (Coord(left)) " " (Coord(lane_y(who))) "H" (Coord(right)) } {}
             }
-            @for one in &placed { (draw_bar(canvas, one, left, right, lane_y(&one.bar.who), *core > 0)) }
+            @for one in &placed { (draw_bar(canvas, one, left, right, lane_y(&one.bar.process), *core > 0)) }
             (canvas.finish(&mut AnchorMemory::default()))
         }
     }
@@ -164,9 +167,9 @@ fn draw_bar(
         Role::Near => "near",
     };
     html! {
-        g.hop.is-write[bar.writes].is-open[bar.open].is-aside[has_conflict && bar.role == Role::Near] data-role=(role) {
-            title { (truncate_with_ellipsis(&format!("Line {}: {} {}", bar.line, bar.who, bar.what), 300)) }
-            @if bar.open { path.judged-open d={ "M" (Coord(x + width)) " " (Coord(y)) "H" (Coord(right)) } {} }
+        g.hop.is-write[bar.is_write].is-open[bar.is_open].is-aside[has_conflict && bar.role == Role::Near] data-role=(role) {
+            title { (truncate_with_ellipsis(&format!("Line {}: {} {}", bar.line, bar.process, bar.label), 300)) }
+            @if bar.is_open { path.judged-open d={ "M" (Coord(x + width)) " " (Coord(y)) "H" (Coord(right)) } {} }
             rect.hop-box x=(Coord(x)) y=(Coord(y - BAR_HALF_HEIGHT)) width=(Coord(width)) height=(Coord(2.0 * BAR_HALF_HEIGHT)) {}
             @if bar.role == Role::Core { rect.misfit-op x=(Coord(x - 4.0)) y=(Coord(y - BAR_HALF_HEIGHT - 4.0)) width=(Coord(width + 8.0)) height=(Coord(2.0 * BAR_HALF_HEIGHT + 8.0)) {} }
             (canvas.text_in_group(Point::default(), Anchor::start(point(x + 6.0, y)), &Wording::new(BAR_TEXT, label)))
@@ -180,15 +183,15 @@ mod tests {
 
     fn bar(who: &str, from: u32, to: u32, role: Role) -> Bar {
         Bar {
-            who: who.into(),
-            what: "read 1".into(),
+            process: who.into(),
+            label: "read 1".into(),
             operand: None,
             key: None,
             line: 1,
             from,
             to,
-            open: false,
-            writes: false,
+            is_open: false,
+            is_write: false,
             role,
         }
     }
@@ -196,7 +199,7 @@ mod tests {
     #[test]
     fn bars_keep_the_order_of_their_events_and_context_is_left_out_first() {
         let bars = [bar("C10", 0, 2, Role::Core), bar("C2", 1, 3, Role::Core), bar("C2", 4, 5, Role::Near)];
-        let label = |bar: &Bar| bar.what.clone();
+        let label = |bar: &Bar| bar.label.clone();
         let (wide, width) = lay_out_bars(&bars, &label, 600.0);
         assert!(
             [wide[0].from, wide[1].from, wide[0].to, wide[1].to, wide[2].from, wide[2].to].is_sorted_by(|a, b| a < b)

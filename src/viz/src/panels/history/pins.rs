@@ -1,22 +1,22 @@
 //! Linearization points for the picture. The checker only says whether a valid order exists, so this module searches
 //! for one.
 
-use labs::board::Act;
+use labs::history_exercise::Operation;
 
 /// The most search steps before the pins are left out.
 const SEARCH_STEPS_MAX: u32 = 20_000;
 
 /// Returns (index, time) for a point within each operation, such that each read sees the latest write before it.
 /// An unanswered operation may be left out.
-pub(super) fn linearization_points(acts: &[Act], until: u32) -> Vec<(usize, f32)> {
+pub(super) fn linearization_points(operations: &[Operation], until: u32) -> Vec<(usize, f32)> {
     let (mut order, mut tries) = (Vec::new(), SEARCH_STEPS_MAX);
-    if !try_complete_order(acts, &mut order, &mut tries) {
+    if !try_complete_order(operations, &mut order, &mut tries) {
         return Vec::new();
     }
-    let end = |place: &usize| acts[*place].to.unwrap_or(until) as f32;
+    let end = |place: &usize| operations[*place].to.unwrap_or(until) as f32;
     let mut last = 0.0_f32;
     let pin = |(nth, &place): (usize, &usize)| {
-        let earliest = last.max(acts[place].from as f32);
+        let earliest = last.max(operations[place].from as f32);
         // Leave an equal share of the time for each operation that must come before a later end.
         let shares =
             order[nth..].iter().enumerate().map(|(before, later)| (end(later) - earliest) / (before + 2) as f32);
@@ -27,17 +27,20 @@ pub(super) fn linearization_points(acts: &[Act], until: u32) -> Vec<(usize, f32)
 }
 
 /// Extends `order` by backtracking. Returns whether all answered operations fit.
-fn try_complete_order(acts: &[Act], order: &mut Vec<usize>, tries: &mut u32) -> bool {
-    let left: Vec<usize> = (0..acts.len()).filter(|place| !order.contains(place)).collect();
-    let Some(first_end) = left.iter().filter_map(|&place| acts[place].to).min() else { return true };
+fn try_complete_order(operations: &[Operation], order: &mut Vec<usize>, tries: &mut u32) -> bool {
+    let left: Vec<usize> = (0..operations.len()).filter(|place| !order.contains(place)).collect();
+    let Some(first_end) = left.iter().filter_map(|&place| operations[place].to).min() else { return true };
     for place in left {
-        let Act { does, from, to, .. } = &acts[place];
-        let written = order.iter().map(|&place| &acts[place].does).rfind(|other| other.writes && other.key == does.key);
-        let fits = does.writes || to.is_some() && written.map_or("", |write| &write.value) == does.value;
+        let Operation { access, from, to, .. } = &operations[place];
+        let written = order
+            .iter()
+            .map(|&place| &operations[place].access)
+            .rfind(|other| other.is_write && other.key == access.key);
+        let fits = access.is_write || to.is_some() && written.map_or("", |write| &write.value) == access.value;
         if fits && *from <= first_end && *tries > 0 {
             *tries -= 1;
             order.push(place);
-            if try_complete_order(acts, order, tries) {
+            if try_complete_order(operations, order, tries) {
                 return true;
             }
             order.pop();
@@ -49,32 +52,42 @@ fn try_complete_order(acts: &[Act], order: &mut Vec<usize>, tries: &mut u32) -> 
 #[cfg(test)]
 mod tests {
     use check::history::{Level, Verdict};
-    use labs::board;
+    use labs::history_exercise;
 
     use super::*;
 
     #[test]
     fn pins_fit_exactly_where_the_judge_says_so_and_stand_in_their_bars() {
         let names = ["A", "B", "C"].map(str::to_owned);
-        let act =
-            |by, does: &str, from: u32, long| Act { by, does: does.parse().unwrap(), from, to: Some(from + long) };
+        let operation = |by, access: &str, from: u32, long| Operation {
+            process: by,
+            access: access.parse().unwrap(),
+            from,
+            to: Some(from + long),
+        };
         let mut fitted = 0;
         for (new, old) in (0..64).map(|nth| (nth / 8 * 10, nth % 8 * 10)) {
-            let acts = [act(0, "write x 1", 25, 30), act(1, "read x 1", new, 20), act(2, "read x nothing", old, 20)];
-            let report = board::report(&board::history(&names, &acts), &[Level::Linearizable]).unwrap();
-            let found = linearization_points(&acts, 100);
+            let operations = [
+                operation(0, "write x 1", 25, 30),
+                operation(1, "read x 1", new, 20),
+                operation(2, "read x nothing", old, 20),
+            ];
+            let report = history_exercise::check_levels(
+                &history_exercise::to_history(&names, &operations),
+                &[Level::Linearizable],
+            )
+            .unwrap();
+            let found = linearization_points(&operations, 100);
             assert_eq!(
                 !found.is_empty(),
                 matches!(report.verdict(Level::Linearizable), Some(Verdict::Holds)),
-                "{acts:?}"
+                "{operations:?}"
             );
             assert!(found.is_empty() || found.iter().map(|pin| pin.0).eq([2, 0, 1]));
             assert!(found.is_sorted_by_key(|pin| pin.1));
-            assert!(
-                found
-                    .iter()
-                    .all(|&(place, at)| (acts[place].from as f32..=acts[place].to.unwrap() as f32).contains(&at))
-            );
+            assert!(found.iter().all(|&(place, at)| {
+                (operations[place].from as f32..=operations[place].to.unwrap() as f32).contains(&at)
+            }));
             fitted += usize::from(!found.is_empty());
         }
         assert!((10..54).contains(&fitted), "{fitted}");

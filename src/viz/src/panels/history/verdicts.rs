@@ -1,7 +1,7 @@
 //! Each consistency model's verdict on a history, and the operations to highlight.
 
 use check::history::{Level, Verdict};
-use labs::board::{self, Act, Board};
+use labs::history_exercise::{self, HistoryExercise, Operation};
 use maud::{Markup, html};
 use model::words::join_with_and as spoken;
 
@@ -36,21 +36,24 @@ pub(crate) const fn consistency_model_name(level: Level) -> &'static str {
 }
 
 impl Verdicts {
-    /// Checks `acts` against `board.ask`.
-    pub fn judge(board: &Board, acts: &[Act]) -> Self {
-        let history = board::history(&board.processes, acts);
-        let Some(report) = board::report(&history, &board.ask) else { return Self::default() };
+    /// Checks `operations` against `exercise.levels`.
+    pub fn judge(exercise: &HistoryExercise, operations: &[Operation]) -> Self {
+        let history = history_exercise::to_history(&exercise.processes, operations);
+        let Some(report) = history_exercise::check_levels(&history, &exercise.levels) else { return Self::default() };
         let mut found = Self::default();
         for (level, verdict) in &report.verdicts {
             let (holds, why) = match verdict {
                 Verdict::Holds => (Some(true), String::new()),
                 Verdict::Fails(witness) => {
                     if found.rows.iter().all(|(_, holds, _)| *holds != Some(true)) || found.conflicting_ops.is_empty() {
-                        found.conflicting_ops =
-                            witness.core.iter().filter_map(|&op| board::place_of(&history, op)).collect();
+                        found.conflicting_ops = witness
+                            .counterexample
+                            .iter()
+                            .filter_map(|&op| history_exercise::operation_index(&history, op))
+                            .collect();
                         // An empty core means all operations.
-                        if witness.core.is_empty() {
-                            found.conflicting_ops.extend(0..acts.len());
+                        if witness.counterexample.is_empty() {
+                            found.conflicting_ops.extend(0..operations.len());
                         }
                     }
                     (Some(false), witness.sentence.clone())
@@ -59,9 +62,9 @@ impl Verdicts {
             };
             found.rows.push((*level, holds, why));
         }
-        let lit = || found.conflicting_ops.iter().map(|&place| &acts[place]);
-        let from = lit().map(|act| act.from).min();
-        let to = lit().map(|act| act.to.unwrap_or(board.until)).max();
+        let lit = || found.conflicting_ops.iter().map(|&place| &operations[place]);
+        let from = lit().map(|operation| operation.from).min();
+        let to = lit().map(|operation| operation.to.unwrap_or(exercise.until)).max();
         found.conflict_span = from.zip(to);
         found.is_linearizable = matches!(report.verdict(Level::Linearizable), Some(Verdict::Holds));
         found
@@ -94,7 +97,7 @@ pub fn render_verdict_list(verdicts: &Verdicts, names: &[String]) -> Markup {
     let lesson_text = verdicts.rows.iter().take_while(|row| row.1 != Some(true)).count().checked_sub(1);
     html! {
         @for (nth, (level, holds, why)) in verdicts.rows.iter().enumerate() {
-            li.is-strongest[strongest == Some(nth)] data-level=(level.word()) data-holds=(match holds { Some(true) => "yes", Some(false) => "no", None => "unknown" }) {
+            li.is-strongest[strongest == Some(nth)] data-level=(level.name()) data-holds=(match holds { Some(true) => "yes", Some(false) => "no", None => "unknown" }) {
                 @match holds {
                     Some(true) => (icon::icon("ok")),
                     _ => span.is-not aria-hidden="true" {},
@@ -120,13 +123,13 @@ pub fn render_verdict_list(verdicts: &Verdicts, names: &[String]) -> Markup {
 }
 
 /// Lists the challenge's goals, and marks the reached ones.
-pub fn render_goals(board: &Board, acts: &[Act]) -> Markup {
+pub fn render_goals(exercise: &HistoryExercise, operations: &[Operation]) -> Markup {
     html! {
-        @for goal in board.aim.iter().flat_map(|aim| aim.reached(&board.processes, acts)) {
-            li.is-reached[goal.holds] {
-                @if goal.holds { (icon::icon("ok")) } @else { span.todo {} }
+        @for goal in exercise.challenge.iter().flat_map(|challenge| challenge.goal_statuses(&exercise.processes, operations)) {
+            li.is-reached[goal.is_reached] {
+                @if goal.is_reached { (icon::icon("ok")) } @else { span.todo {} }
                 span { (goal.text) }
-                output { @if goal.holds { "reached" } }
+                output { @if goal.is_reached { "reached" } }
             }
         }
     }
@@ -138,25 +141,30 @@ mod tests {
 
     #[test]
     fn the_window_is_that_of_the_model_that_is_explained() {
-        let act = |by, does: &str, from, to| Act { by, does: does.parse().unwrap(), from, to: Some(to) };
-        let board = Board {
+        let operation =
+            |by, access: &str, from, to| Operation { process: by, access: access.parse().unwrap(), from, to: Some(to) };
+        let exercise = HistoryExercise {
             id: "b".into(),
             title: String::new(),
             number: String::new(),
             caption: String::new(),
             processes: vec!["A".into(), "B".into()],
-            acts: vec![act(0, "write x 1", 0, 10), act(1, "read x nothing", 20, 30), act(0, "read x 1", 80, 90)],
+            operations: vec![
+                operation(0, "write x 1", 0, 10),
+                operation(1, "read x nothing", 20, 30),
+                operation(0, "read x 1", 80, 90),
+            ],
             until: 100,
-            ask: vec![Level::Linearizable, Level::Sequential],
-            aim: None,
+            levels: vec![Level::Linearizable, Level::Sequential],
+            challenge: None,
         };
-        let verdicts = Verdicts::judge(&board, &board.acts);
+        let verdicts = Verdicts::judge(&exercise, &exercise.operations);
         assert_eq!((verdicts.conflicting_ops.as_slice(), verdicts.conflict_span), ([0, 1].as_slice(), Some((0, 30))));
         assert_eq!(verdicts.rows[0].2, "B read nothing after A's write of 1 had returned.");
         assert_eq!(verdicts.screen_reader_text(), "Holds: sequential. Does not hold: linearizable.");
-        let html = render_verdict_list(&verdicts, &board.processes).into_string();
+        let html = render_verdict_list(&verdicts, &exercise.processes).into_string();
         assert!(html.contains("data-level=\"sequential\" data-holds=\"yes\""), "{html}");
-        let fine = Verdicts::judge(&board, &board.acts[..1]);
+        let fine = Verdicts::judge(&exercise, &exercise.operations[..1]);
         assert_eq!(
             (fine.conflicting_ops.len(), fine.conflict_span, fine.screen_reader_text().as_str()),
             (0, None, "Holds: linearizable and sequential.")

@@ -25,8 +25,9 @@ pub(super) enum Variant {
 /// Calls `visit` with a lab in each of its states.
 pub(super) fn for_each_state(block: &LabBlock, seeds: u64, visit: &mut dyn FnMut(&Variant, &LabState)) {
     let (point, end) = (point_time(block), block.lab.scenario.until);
-    let said = block.lesson_text.says.iter().map(|said| said.at);
-    let moments: BTreeSet<Time> = said.chain([block.lab.poster, point]).chain(block.linked.iter().copied()).collect();
+    let said = block.lesson_text.sentences.iter().map(|said| said.at);
+    let moments: BTreeSet<Time> =
+        said.chain([block.lab.poster, point]).chain(block.linked_moments.iter().copied()).collect();
     let last = moments.last().map_or(end, |last| end.min(Time(last.0.max(4_000_000) * 3 / 2)));
     let mut play = |variant: Variant, state: LabState, moments: &[Time]| {
         for at in moments {
@@ -37,7 +38,7 @@ pub(super) fn for_each_state(block: &LabBlock, seeds: u64, visit: &mut dyn FnMut
     let all: Vec<Time> = [Time::ZERO].into_iter().chain(moments).chain([last]).collect();
     play(Variant::Lesson, start(block, &[]), &all);
     play(Variant::LongNames, start(&with_long_names(block), &[]), &all);
-    if let Some(scenario) = block.lab.solved() {
+    if let Some(scenario) = block.lab.solved_scenario() {
         let solved = LabBlock { lab: labs::Lab { scenario, ..block.lab.clone() }, ..block.clone() };
         play(Variant::Solved, start(&solved, &[]), &[Time(last.0 / 2), last]);
     }
@@ -59,7 +60,7 @@ pub(super) fn for_each_state(block: &LabBlock, seeds: u64, visit: &mut dyn FnMut
 
 /// Returns the moment at which a lab has made its point.
 pub(super) fn point_time(block: &LabBlock) -> Time {
-    block.lesson_text.answered.or(block.lesson_text.says.last().map(|said| said.at)).unwrap_or(block.lab.poster)
+    block.lesson_text.answer_time.or(block.lesson_text.sentences.last().map(|said| said.at)).unwrap_or(block.lab.poster)
 }
 
 fn start(block: &LabBlock, settings: &[(&str, &str)]) -> LabState {
@@ -88,7 +89,7 @@ fn settings_in_row(block: &LabBlock) -> BTreeSet<(&str, &str)> {
         html.split(start).skip(1).filter_map(|rest| rest.split('"').next())
     }
     let mut settings = BTreeSet::new();
-    for control in block.row.split(" data-evidence=") {
+    for control in block.control_row.split(" data-evidence=") {
         let listed = attribute(control, " data-values=\"").flat_map(|all| all.split(','));
         let values: Vec<&str> = attribute(control, " data-value=\"").chain(listed).collect();
         let key = attribute(control, " data-key=\"").next();
@@ -105,8 +106,8 @@ fn random_fault(state: &LabState, random: &mut SeededRng) -> Action<model::Op> {
         0 | 1 => stopped(model::view::Status::Down).map_or(Action::Crash(one), Action::Restart),
         2 | 3 => stopped(model::view::Status::Paused).map_or(Action::Pause(one), Action::Resume),
         4 => Action::Crash(one),
-        5 => Action::Slow { who: one, times: 20 },
-        6 => Action::Cut { from: one, to: other, both: true },
+        5 => Action::Slow { target: one, ms_per_input: 20 },
+        6 => Action::Cut { from: one, to: other, both_ways: true },
         7 if view.has_cut_link() => Action::HealAll,
         8 => Action::Isolate(one),
         _ => {

@@ -134,7 +134,7 @@ fn render_entries(state: &LabState, visible: &[Entry]) -> Markup {
     let now = state.snapshot.get().view.at;
     let is_foreseen = !has_fixed_key(state)
         && state.is_lesson_run.get()
-        && state.lesson_text.says.last().is_some_and(|last| now <= last.at);
+        && state.lesson_text.sentences.last().is_some_and(|last| now <= last.at);
     for entry in visible {
         if key.lists(&entry.words) || key.correct(entry, visible) {
             continue;
@@ -183,7 +183,7 @@ pub fn render_whole_legend(state: &LabState) -> Markup {
 pub(crate) fn find_expected_entries(state: &LabState) -> String {
     const EXPECTED_MAX: usize = 4;
     let mut all = Vec::new();
-    for said in &state.lesson_text.says {
+    for said in &state.lesson_text.sentences {
         state.seek(said.at);
         all.extend(all_entries(state, crate::stage::picture::wide_viewport(state)));
     }

@@ -160,11 +160,11 @@ fn visible_symbols(state: &LabState, snapshot: &Snapshot) -> Vec<LegendSymbol> {
         add(true, mark);
     }
     add(
-        view.elects_by_vote && state.lesson_text.stake.standstill.is_none() && view.at > Time::ZERO,
+        view.elects_by_vote && state.lesson_text.stake.outage_label.is_none() && view.at > Time::ZERO,
         LegendSymbol::NoLeader,
     );
     // A story about people omits routine traffic, such as heartbeats, unless it is about logs too.
-    let shows_routine = people.named.is_empty() || has_rows;
+    let shows_routine = people.names.is_empty() || has_rows;
     for node in &view.nodes {
         add(
             node.election_timer.is_some_and(|timer| {

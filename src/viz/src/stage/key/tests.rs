@@ -18,7 +18,7 @@ fn play(number: &str, viewport: fn(&LabState) -> Viewport) -> Vec<String> {
     let state = start_lab_with_settings(block, &[]);
     expect_entries(&state, poster.split("data-expected=\"").nth(1).unwrap().split('"').next().unwrap());
     state.viewport.set(viewport(&state));
-    let end = block.lesson_text.says.last().unwrap().at;
+    let end = block.lesson_text.sentences.last().unwrap().at;
     let mut lines = vec![String::new(); 2];
     for step in 0..=60 {
         state.seek(Time(end.0 * step / 60));

@@ -10,7 +10,7 @@ use core::cell::Cell;
 
 use model::View;
 use model::view::{LinkView, MessageView, Status};
-use sim::{By, Change, EventId, ProcessId, Time};
+use sim::{EventId, Initiator, LinkOverride, ProcessId, Time};
 
 use self::arrangement::point_on_bent_line;
 pub(crate) use self::arrangement::{Arrangement, ProcessArea, Route};
@@ -123,7 +123,7 @@ pub struct LinkGeometry {
     /// Whether the direction from `b` to `a` is cut.
     pub ba_cut: bool,
     /// Overrides of the link's quality, from `a` to `b` and back.
-    pub quality_overrides: (Option<Change>, Option<Change>),
+    pub quality_overrides: (Option<LinkOverride>, Option<LinkOverride>),
     /// The end at `a`'s ring.
     pub from: Point,
     /// The end at `b`'s ring.
@@ -172,7 +172,7 @@ pub struct CutLine {
     /// The time of the cut.
     pub since: Time,
     /// The author of the cut.
-    pub by: By,
+    pub by: Initiator,
     /// The radius, if it is a loop. `from` is then the centre.
     pub loop_radius: Option<f32>,
     /// For a one-way cut, the position of a blocked sender.

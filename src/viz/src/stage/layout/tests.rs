@@ -75,7 +75,7 @@ fn shop(browsers: u8, dependencies: u8) -> View {
         Dependency { called_by: by, ..Dependency::with_schedule(LookupSchedule::EachRequest) }
     };
     let browser = |nth| model::testing::client(&format!("c{nth}"), 1_000);
-    let crash = |nth| Scheduled { at: Time(1), by: By::Lesson, action: Action::Crash(ProcessId(nth).into()) };
+    let crash = |nth| Scheduled { at: Time(1), by: Initiator::Lesson, action: Action::Crash(ProcessId(nth).into()) };
     let scenario = Scenario {
         protocol: ProtocolConfig::App(AppConfig {
             dependencies: (0..dependencies).map(need).collect(),

@@ -1,7 +1,7 @@
 //! The line of each cut, with its scissors.
 
 use maud::{Markup, html};
-use sim::By;
+use sim::Initiator;
 
 use super::Picture;
 use crate::canvas::fingerprint::{fingerprint, hash_point};
@@ -88,8 +88,8 @@ fn draw_one_way_arrowhead(mark: &CutLine) -> Markup {
 
 fn cut_label(mark: &CutLine) -> Label {
     let by = match mark.by {
-        By::Reader => ", by you",
-        By::Lesson => ", by the lesson",
+        Initiator::Reader => ", by you",
+        Initiator::Lesson => ", by the lesson",
     };
     let when = format!("cut at {} ms", whole_ms(mark.since));
     let style = TextStyle::PLAIN.class("is-fault halo");

@@ -2,7 +2,7 @@
 
 use maud::{Markup, html};
 use model::view::Status;
-use sim::{Change, Latency, ProcessId, Span, Time};
+use sim::{Latency, LinkOverride, ProcessId, Span, Time};
 
 use super::Picture;
 use crate::canvas::fingerprint::{fingerprint, hash_point, hash_text, hash_value};
@@ -227,7 +227,7 @@ fn shows_quality_labels(pic: &Picture, mark: &LinkGeometry) -> bool {
 
 /// Labels a link's quality overrides: once if both directions match, otherwise at each receiving end.
 fn add_quality_labels(mark: &LinkGeometry, canvas: &mut Canvas) {
-    let text = |shape: &Option<Change>| shape.as_ref().map(quality_text).unwrap_or_default();
+    let text = |shape: &Option<LinkOverride>| shape.as_ref().map(quality_text).unwrap_or_default();
     let (there, back) = (text(&mark.quality_overrides.0), text(&mark.quality_overrides.1));
     let one = there == back;
     let spots = [(if one { 0.5 } else { 0.68 }, there), (0.32, if one { String::new() } else { back })];
@@ -242,7 +242,7 @@ fn add_quality_labels(mark: &LinkGeometry, canvas: &mut Canvas) {
 }
 
 /// Formats one direction's overrides: `40 ms`, `10 %`.
-fn quality_text(change: &Change) -> String {
+fn quality_text(change: &LinkOverride) -> String {
     let mut out = String::new();
     let mut add = |text: String| {
         if !out.is_empty() {

@@ -129,9 +129,9 @@ impl Picture {
             illustration: None,
             is_hero: state.lab().size == Size::Hero,
             names: words::process_names(&snapshot.view),
-            ring: RingScene::of(&snapshot.view, &scene, has_queues, state.lesson_text.stake.is_of_machines()),
+            ring: RingScene::of(&snapshot.view, &scene, has_queues, state.lesson_text.stake.is_about_machines()),
             named_clients: state.lesson_text.stake.people.clone(),
-            one_key: state.lesson_text.stake.copies().is_some(),
+            one_key: state.lesson_text.stake.copies_key().is_some(),
             min_visible_wait,
             selected: state.selected_process(),
             sides: state.picked_sides.get(),
@@ -221,7 +221,7 @@ impl Picture {
         html! {
             svg.stage-svg.(which).is-rows[self.replicas.is_some()].is-illustrated[self.illustration.is_some()].has-streams[self.scene.arrangement.as_ref().is_some_and(|it| it.has_streams)].is-narrow[frame.is_narrow()].can-cut[self.can_cut]
                 .has-quiet-links[self.scene.arrangement.as_ref().is_some_and(|it| it.has_quiet_links)]
-                .is-ring[self.scene.has_ring()].is-crowd[self.scene.is_crowd()].has-people[!self.named_clients.named.is_empty()] translate="no" viewBox={ "0 0 " (Coord(width)) " " (Coord(height)) } width=(Coord(width)) height=(Coord(height))
+                .is-ring[self.scene.has_ring()].is-crowd[self.scene.is_crowd()].has-people[!self.named_clients.names.is_empty()] translate="no" viewBox={ "0 0 " (Coord(width)) " " (Coord(height)) } width=(Coord(width)) height=(Coord(height))
                 role="group" aria-label=(words::stage_accessible_name(view)) {
                 @for (i, l) in LAYERS.iter().enumerate() {
                     g.(l.name) aria-hidden=[(!is_told(i)).then_some("true")] { @for item in &drawn.layers[i] { (item.markup) } }
@@ -353,9 +353,9 @@ pub(crate) fn fits_rows(lab: &Lab) -> bool {
 
 /// Whether the `strip` part appears under the picture. Rows and traces already show a key's copies.
 pub(crate) fn has_strip(lab: &Lab, stake: &Stake) -> bool {
-    let has_stall_total = stake.standstill.is_some() && stake.picture != Some(Drawing::Members);
+    let has_stall_total = stake.outage_label.is_some() && stake.picture != Some(Drawing::Members);
     let shows_copies = has_rows(lab) || stake.picture == Some(Drawing::Trace);
-    has_stall_total || (stake.holdings.is_some() && !(stake.copies().is_some() && shows_copies))
+    has_stall_total || (stake.holdings.is_some() && !(stake.copies_key().is_some() && shows_copies))
 }
 
 /// Whether there are few enough processes for a single line.

@@ -4,7 +4,7 @@ use core::cell::RefCell;
 
 use model::view::scene::{Design, Designs};
 use model::words::with_commas;
-use sim::{Action, By};
+use sim::{Action, Initiator};
 
 use super::scene_canvas::SceneCanvas;
 use super::tried::Tried;
@@ -49,7 +49,7 @@ impl DesignComparison {
     /// has disturbed says nothing about its design, so it is not remembered.
     pub(super) fn record_and_take_latest(canvas: &SceneCanvas<'_>, designs: &Designs, count: usize) -> Self {
         let (seed, is_disturbed) = canvas.state.scenario.with(|scenario| {
-            let mut readers = scenario.script.iter().filter(|step| step.by == By::Reader);
+            let mut readers = scenario.script.iter().filter(|step| step.by == Initiator::Reader);
             (scenario.seed, readers.any(|step| !matches!(step.action, Action::Request { .. })))
         });
         let tried = canvas.state.extensions.get_or_default::<TriedDesigns>();

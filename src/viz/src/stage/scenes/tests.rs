@@ -258,7 +258,7 @@ fn every_process_has_a_place_in_the_picture_whatever_the_faults_and_the_room() {
             state.apply_action(match dice.in_range(0, 5) {
                 0 => Action::Crash(one),
                 1 => Action::Pause(one),
-                2 => Action::Cut { from: one, to: other, both: true },
+                2 => Action::Cut { from: one, to: other, both_ways: true },
                 3 => Action::Resume(one),
                 _ => Action::Restart(one),
             });
@@ -308,7 +308,7 @@ fn the_largest_systems_of_each_kind_can_be_drawn() {
         let text = format!("{head}\nprotocol = \"{protocol}\"\nnodes = [{}]\n{settings}", nodes(count));
         let (lab, _) = course::lab_file::parse("a", &text).unwrap();
         let run = lab.start();
-        let picture = Drawing::scene_of(&run);
+        let picture = Drawing::first_supported_by(&run);
         let mut state = LabState::new(lab, run);
         state.lesson_text.stake.picture = picture;
         for (at, frame) in
@@ -326,10 +326,10 @@ fn a_probe_is_lost_only_in_a_direction_that_is_cut() {
     let crosses = |both| {
         let text = "id = 'a'\ntitle = 'A'\ncaption = 'A.'\nuntil = '4s'\nprotocol = 'gossip'\nnodes = ['A', 'B']";
         let (mut lab, _) = course::lab_file::parse("a", text).unwrap();
-        let action = Action::Cut { from: ProcessId(0).into(), to: ProcessId(1).into(), both };
-        lab.scenario.script.push(model::scenario::Scheduled { at: ms(1), by: sim::By::Lesson, action });
+        let action = Action::Cut { from: ProcessId(0).into(), to: ProcessId(1).into(), both_ways: both };
+        lab.scenario.script.push(model::scenario::Scheduled { at: ms(1), by: sim::Initiator::Lesson, action });
         let run = lab.start();
-        let picture = Drawing::scene_of(&run);
+        let picture = Drawing::first_supported_by(&run);
         let mut state = LabState::new(lab, run);
         state.lesson_text.stake.picture = picture;
         let mut places = std::collections::BTreeSet::new();
@@ -578,7 +578,7 @@ fn a_cut_between_two_voters_stops_writes_until_their_link_is_healed() {
     assert!(state.apply_action(Action::Isolate(a.into())));
     let said = words(&state, 3_500);
     assert!(said.contains("|A is cut off|B|A|stop for 0.5 s|has 1, needs 2|"), "{said}");
-    assert!(state.apply_action(Action::Heal { from: a.into(), to: b.into(), both: true }));
+    assert!(state.apply_action(Action::Heal { from: a.into(), to: b.into(), both_ways: true }));
     let said = words(&state, 4_900);
     assert!(said.contains("|has 1, needs 2|link healed|A|B|") && !said.contains("wait"), "{said}");
 }

@@ -139,6 +139,6 @@ impl SceneCanvas<'_> {
 
     /// Returns the run's time in the reader's seconds, so that dots move at one pace however fast a lab plays.
     pub(super) fn playback_seconds(&self) -> f32 {
-        self.view.at.0 as f32 / 1e6 * (self.state.lab().slowed as f32).max(0.25)
+        self.view.at.0 as f32 / 1e6 * (self.state.lab().slowdown as f32).max(0.25)
     }
 }

@@ -55,7 +55,7 @@ pub(super) fn draw_status_band(state: &LabState, snapshot: &Snapshot, scale: Tim
         // A scene treats a replicated service as one, so only its outages matter.
         bars.retain(|bar| bar.class == NO_LEADER_CLASS && bar.from > Time::ZERO);
     }
-    if state.lesson_text.stake.standstill.is_some() {
+    if state.lesson_text.stake.outage_label.is_some() {
         // The stalls replace the gaps between leaders, because they show the cost.
         bars.retain(|bar| bar.class != NO_LEADER_CLASS);
         for bar in &mut bars {

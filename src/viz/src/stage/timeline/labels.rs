@@ -156,7 +156,7 @@ mod tests {
     fn a_violation_is_labelled_on_a_phone() {
         let violated = course_labs().find_map(|block| {
             let state = start_lab_with_settings(block, &[]);
-            state.seek(block.lesson_text.answered?);
+            state.seek(block.lesson_text.answer_time?);
             let marks = &state.snapshot.get().overview.marks;
             marks.iter().any(|mark| mark.event.kind == EventKind::Violation).then_some(state)
         });

@@ -28,8 +28,8 @@ impl TimelineScale {
     /// Returns a lab's current scale. It covers all of the lesson's scripted actions from the start.
     pub(crate) fn of(state: &LabState, snapshot: &Snapshot) -> Self {
         // Cover the first seconds of playback too, so that the timeline doesn't rescale at once.
-        let first = Time(FIRST_US / u64::from(state.lab().slowed).max(1));
-        let told = state.lesson_text.says.last().map_or(Time::ZERO, |said| said.at).max(state.lab().poster);
+        let first = Time(FIRST_US / u64::from(state.lab().slowdown).max(1));
+        let told = state.lesson_text.sentences.last().map_or(Time::ZERO, |said| said.at).max(state.lab().poster);
         let story = scripted::last_scripted_time(state).max(told).max(first);
         let calendar = snapshot.view.calendar;
         let span = calendar.map_or_else(

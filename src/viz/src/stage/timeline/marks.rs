@@ -7,7 +7,7 @@ use model::collections::members::Members;
 use model::op::Admin;
 use model::view::{CommandMark, EventKind, InvariantView, LaneView, MarkKind, RunOverview, Status, TimelineMark};
 use reactive_graph::prelude::*;
-use sim::{Action, By, Change, Target, Time};
+use sim::{Action, Initiator, LinkOverride, Target, Time};
 
 use super::{BAND_TOP, RULER_Y};
 use crate::canvas::PlacedLabel;
@@ -120,7 +120,8 @@ fn label_after<'a>(last_verb: Option<Verb>, mark: &'a Mark<'_>) -> &'a str {
 /// Returns the marks of faults, repairs and violations. A lesson's timeouts only choose who acts first, and its crashes
 /// at the start only set the scene, so neither is marked. Nor are its outages of servers that have nothing to do.
 fn fault_repair_and_violation_marks<'a>(state: &LabState, story: &'a RunOverview, now: Time) -> Vec<Mark<'a>> {
-    let acts_at = |by: By, at: Time| state.with_script(|script| script.iter().any(|act| act.by == by && act.at == at));
+    let acts_at =
+        |by: Initiator, at: Time| state.with_script(|script| script.iter().any(|act| act.by == by && act.at == at));
     let is_setup = |mark: &TimelineMark| {
         let is_unused = mark.event.process.is_some_and(|id| state.snapshot.get().is_unused(id));
         is_unused || mark.kind == MarkKind::Timeout || (mark.kind == MarkKind::Crash && mark.event.at <= SETUP_ENDS_AT)
@@ -128,7 +129,7 @@ fn fault_repair_and_violation_marks<'a>(state: &LabState, story: &'a RunOverview
     let shown = story
         .marks
         .iter()
-        .filter(|mark| (mark.event.at <= now && !is_setup(mark)) || !acts_at(By::Lesson, mark.event.at));
+        .filter(|mark| (mark.event.at <= now && !is_setup(mark)) || !acts_at(Initiator::Lesson, mark.event.at));
     let mark = |mark: &'a TimelineMark| {
         let (long_label, object) = event_label_and_object(mark, story, state);
         Mark {
@@ -140,7 +141,7 @@ fn fault_repair_and_violation_marks<'a>(state: &LabState, story: &'a RunOverview
             title: Cow::Borrowed(&mark.event.text),
             is_harm: is_fault_or_violation(mark.event.kind),
             rank: match mark.kind {
-                _ if mark.event.kind == EventKind::Fault && acts_at(By::Reader, mark.event.at) => Rank::Reader,
+                _ if mark.event.kind == EventKind::Fault && acts_at(Initiator::Reader, mark.event.at) => Rank::Reader,
                 MarkKind::Crash => Rank::Crash,
                 MarkKind::Cut => Rank::Cut,
                 _ => Rank::Minor,
@@ -302,7 +303,7 @@ pub(super) const fn is_fault_or_violation(kind: EventKind) -> bool {
 }
 
 /// Returns a noun for a change to a link's quality.
-pub(super) const fn link_change_label(change: &Change) -> &'static str {
+pub(super) const fn link_change_label(change: &LinkOverride) -> &'static str {
     match (change.latency, change.loss, change.duplication, change.reordering) {
         (Some(_), None, None, None) => "link delay",
         (None, Some(_), None, None) => "packet loss",
@@ -366,12 +367,14 @@ mod tests {
     #[test]
     fn a_slow_link_is_named_as_such_and_no_stem_touches_its_label() {
         let state = crate::lab::fixture::course_lab("counting");
-        let slow =
-            sim::Change { latency: Some(sim::Latency::Fixed(sim::Span::from_millis(90))), ..sim::Change::default() };
+        let slow = sim::LinkOverride {
+            latency: Some(sim::Latency::Fixed(sim::Span::from_millis(90))),
+            ..sim::LinkOverride::default()
+        };
         state.timeline_px.set(600.0);
         for (at, change) in [(1_200, Some(slow)), (1_260, None)] {
             state.seek(ms(at));
-            assert!(state.apply_action(Action::Shape { from: None, to: None, both: true, change }));
+            assert!(state.apply_action(Action::Shape { from: None, to: None, both_ways: true, change }));
         }
         let drawn = draw_actions_layer(&state).0;
         assert!(

@@ -79,7 +79,7 @@ impl LabState {
     /// reader has neither seen it nor skipped the question.
     pub(crate) fn withholds_answer(&self) -> bool {
         let now = self.snapshot.get().view.at;
-        let Some(at) = self.lesson_text.answered.filter(|at| now < *at) else { return false };
+        let Some(at) = self.lesson_text.answer_time.filter(|at| now < *at) else { return false };
         let questions = self.extensions.get_or_default::<OpenPredictions>();
         !self.extensions.get_or_default::<AreQuestionsKnown>().0.get()
             || questions.0.borrow().iter().any(|question| question.at == at && question.is_open())

@@ -4,7 +4,7 @@ use maud::{Markup, html};
 use model::Op;
 use model::scenario::Scheduled;
 use reactive_graph::prelude::*;
-use sim::{Action, By, ProcessId, Target, Time};
+use sim::{Action, Initiator, ProcessId, Target, Time};
 
 use super::labels::{SKIP, skip_objects};
 use super::marks::{STEM_GAP, link_change_label};
@@ -18,9 +18,10 @@ use crate::lab::viewport::TimelineScale;
 const fn action_label(action: &Action<Op>) -> Option<&'static str> {
     Some(match action {
         Action::Partition { .. } | Action::PartitionOneWay { .. } | Action::Isolate(_) | Action::Cut { .. } => "cut",
-        Action::Heal { .. } | Action::HealAll | Action::Shape { change: None, .. } | Action::Slow { times: 0, .. } => {
-            "recovery"
-        }
+        Action::Heal { .. }
+        | Action::HealAll
+        | Action::Shape { change: None, .. }
+        | Action::Slow { ms_per_input: 0, .. } => "recovery",
         Action::Crash(_) | Action::CrashTorn { .. } => "crash",
         Action::Restart(_) => "restart",
         Action::Pause(_) => "pause",
@@ -41,7 +42,7 @@ const fn action_label(action: &Action<Op>) -> Option<&'static str> {
 /// Returns the time of the lesson's last scripted action.
 pub(super) fn last_scripted_time(state: &LabState) -> Time {
     state.with_script(|script| {
-        let acts = script.iter().filter(|act| act.by == By::Lesson && action_label(&act.action).is_some());
+        let acts = script.iter().filter(|act| act.by == Initiator::Lesson && action_label(&act.action).is_some());
         acts.map(|act| act.at).max().unwrap_or_default()
     })
 }
@@ -55,7 +56,7 @@ fn upcoming_actions(script: &[Scheduled], now: Time, is_unused: &dyn Fn(ProcessI
         Action::Crash(Target::Process(id)) | Action::Restart(Target::Process(id)) => is_unused(id),
         _ => false,
     };
-    for act in script.iter().filter(|act| act.by == By::Lesson && act.at > now && !is_left_out(act)) {
+    for act in script.iter().filter(|act| act.by == Initiator::Lesson && act.at > now && !is_left_out(act)) {
         let Some(word) = action_label(&act.action) else { continue };
         match all.last_mut().filter(|last| last.0 == act.at) {
             Some((_, words)) => {
@@ -107,12 +108,12 @@ mod tests {
         let act = |at, by, action| Scheduled { at: ms(at), by, action };
         let crash = |id: u8| Action::Crash(ProcessId(id).into());
         let script = [
-            act(1, By::Lesson, crash(0)),
-            act(5, By::Lesson, crash(1)),
-            act(5, By::Lesson, crash(2)),
-            act(6, By::Reader, crash(0)),
-            act(7, By::Lesson, Action::HealAll),
-            act(8, By::Lesson, Action::Request { to: ProcessId(3).into(), op: Op::Get { key: "x".to_owned() } }),
+            act(1, Initiator::Lesson, crash(0)),
+            act(5, Initiator::Lesson, crash(1)),
+            act(5, Initiator::Lesson, crash(2)),
+            act(6, Initiator::Reader, crash(0)),
+            act(7, Initiator::Lesson, Action::HealAll),
+            act(8, Initiator::Lesson, Action::Request { to: ProcessId(3).into(), op: Op::Get { key: "x".to_owned() } }),
         ];
         let expected = [(ms(5), "crash".to_owned()), (ms(7), "recovery".to_owned())];
         assert_eq!(upcoming_actions(&script, ms(1), &|_| false), expected);

@@ -3,7 +3,7 @@
 use super::{Cause, Diagnoser, Hypothesis, replace_item};
 use crate::history::explain::minimize::prefix;
 use crate::history::model::{ModelKind, as_text};
-use crate::history::op::{Call, End, Op, SearchItem, Value};
+use crate::history::op::{Call, Completion, Op, SearchItem, Value};
 
 /// The maximum number of operations on which each kind of edit is tried.
 const SUSPECTS_MAX: usize = 12;
@@ -17,7 +17,7 @@ impl Diagnoser<'_> {
     pub(super) fn find_hypothesis(&mut self) -> Option<Hypothesis> {
         let key_items = self.key_items.clone();
         if self.kind == ModelKind::Mutex && self.failing.call == Call::Acquire {
-            let (cause, ops) = self.blame_failed_ops(&key_items).unwrap_or((Cause::Shared, Vec::new()));
+            let (cause, ops) = self.blame_failed_ops(&key_items).unwrap_or((Cause::LockHeldTwice, Vec::new()));
             return Some(Hypothesis { cause, ops, next_violation_line: None });
         }
         if let Some((cause, ops)) = self.find_cause(&key_items) {
@@ -76,23 +76,23 @@ impl Diagnoser<'_> {
         if self.kind == ModelKind::Queue
             && let Some(duplicated) = self.find_duplicated_op(items, &writers)
         {
-            return Some((Cause::Twice, vec![duplicated]));
+            return Some((Cause::DuplicatedOp, vec![duplicated]));
         }
         let may_be_stale = self.is_linearizable(&replace_item(items, SearchItem { invoked: 0, ..self.failing }));
         let lost = self.find_lost_op(items);
         if may_be_stale {
             return Some(match lost {
                 Some(lost) => (Cause::StaleOrLost, vec![lost]),
-                None => (Cause::Stale, Vec::new()),
+                None => (Cause::StaleResponse, Vec::new()),
             });
         }
         match (lost, self.find_duplicated_op(items, &writers)) {
-            (Some(lost), Some(duplicated)) => Some((Cause::LostOrTwice, vec![lost, duplicated])),
-            (Some(lost), None) => Some((Cause::Lost, vec![lost])),
-            (None, Some(duplicated)) => Some((Cause::Twice, vec![duplicated])),
+            (Some(lost), Some(duplicated)) => Some((Cause::LostOrDuplicated, vec![lost, duplicated])),
+            (Some(lost), None) => Some((Cause::LostOp, vec![lost])),
+            (None, Some(duplicated)) => Some((Cause::DuplicatedOp, vec![duplicated])),
             (None, None) => {
                 let delayed = replace_item(items, SearchItem { deadline: AFTER_ALL_EVENTS, ..self.failing });
-                self.is_linearizable(&delayed).then_some((Cause::Early, Vec::new()))
+                self.is_linearizable(&delayed).then_some((Cause::EarlyResponse, Vec::new()))
             }
         }
     }
@@ -117,7 +117,7 @@ impl Diagnoser<'_> {
         match self.key_items.iter().find(is_later) {
             Some(later) => Some((Cause::WrittenLater, vec![later.op_index])),
             None if self.history.ops().iter().any(|op| op.key == self.key && writes_value(op.call)) => None,
-            None => Some((Cause::Unwritten, Vec::new())),
+            None => Some((Cause::UnwrittenValue, Vec::new())),
         }
     }
 
@@ -136,9 +136,10 @@ impl Diagnoser<'_> {
     /// Finds failed operations that would explain `items` if they had taken effect, preferring a single one.
     fn blame_failed_ops(&mut self, items: &[SearchItem]) -> Option<(Cause, Vec<u32>)> {
         let history = self.history;
-        let earlier = history.ops().iter().zip(0..).take_while(|(op, _)| op.invoked.place < self.failing.deadline);
-        let failed = earlier.filter(|(op, _)| op.key == self.key && op.end == End::Failed);
-        let as_pending = |(op, index): (&_, u32)| SearchItem::from_op(index, &Op { end: End::Unknown, ..*op });
+        let earlier = history.ops().iter().zip(0..).take_while(|(op, _)| op.invoked.position < self.failing.deadline);
+        let failed = earlier.filter(|(op, _)| op.key == self.key && op.completion == Completion::Failed);
+        let as_pending =
+            |(op, index): (&_, u32)| SearchItem::from_op(index, &Op { completion: Completion::Unknown, ..*op });
         let failed: Vec<SearchItem> = failed.filter_map(as_pending).filter(SearchItem::may_mutate).collect();
         let observed = self.failing.observed_value();
         // Start with the most recent ones that would have produced the observed value.
@@ -146,7 +147,7 @@ impl Diagnoser<'_> {
         let suspects: Vec<SearchItem> = failed.iter().rev().filter(is_suspect).take(SUSPECTS_MAX).copied().collect();
         let with_extra = |extra: &[SearchItem]| [items, extra].concat();
         if let Some(culprit) = suspects.iter().find(|item| self.is_linearizable(&with_extra(&[**item]))) {
-            return Some((Cause::Failed, vec![culprit.op_index]));
+            return Some((Cause::FailedOpTookEffect, vec![culprit.op_index]));
         }
         if !(2..=FAILED_OPS_MAX).contains(&failed.len()) || !self.is_linearizable(&with_extra(&failed)) {
             return None;
@@ -163,7 +164,7 @@ impl Diagnoser<'_> {
             }
             chunk_size = if chunk_size == 1 { 0 } else { chunk_size.div_ceil(2) };
         }
-        Some((Cause::Failed, needed.iter().map(|item| item.op_index).collect()))
+        Some((Cause::FailedOpTookEffect, needed.iter().map(|item| item.op_index).collect()))
     }
 
     /// Whether `item` could have written `value`, or appended a part of it.

@@ -20,41 +20,41 @@ use crate::history::record::History;
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Cause {
     /// An operation that was reported as failed took effect.
-    Failed,
+    FailedOpTookEffect,
     /// No operation wrote the value, not even a failed one.
-    Unwritten,
+    UnwrittenValue,
     /// The value was written only after it had been read.
     WrittenLater,
     /// The response would have been correct earlier.
-    Stale,
+    StaleResponse,
     /// An acknowledged operation never took effect.
-    Lost,
+    LostOp,
     /// A stale response and a lost operation explain the history equally well.
     StaleOrLost,
     /// An operation took effect twice, as after a retry.
-    Twice,
+    DuplicatedOp,
     /// A lost operation and a duplicate of an older one explain the history equally well.
-    LostOrTwice,
+    LostOrDuplicated,
     /// The response would have been correct later, so the events may have been logged out of order.
-    Early,
+    EarlyResponse,
     /// Two processes held a lock at once.
-    Shared,
+    LockHeldTwice,
 }
 
 impl Cause {
     /// The value of `cause` in JSON reports.
     pub const fn name(self) -> &'static str {
         match self {
-            Self::Failed => "failed operation took effect",
-            Self::Unwritten => "value that nobody wrote",
+            Self::FailedOpTookEffect => "failed operation took effect",
+            Self::UnwrittenValue => "value that nobody wrote",
             Self::WrittenLater => "value that was written later",
-            Self::Stale => "stale answer",
-            Self::Lost => "lost operation",
+            Self::StaleResponse => "stale answer",
+            Self::LostOp => "lost operation",
             Self::StaleOrLost => "stale answer or lost operation",
-            Self::Twice => "took effect twice",
-            Self::LostOrTwice => "lost operation or one that took effect twice",
-            Self::Early => "answer too early",
-            Self::Shared => "lock held by two",
+            Self::DuplicatedOp => "took effect twice",
+            Self::LostOrDuplicated => "lost operation or one that took effect twice",
+            Self::EarlyResponse => "answer too early",
+            Self::LockHeldTwice => "lock held by two",
         }
     }
 }
@@ -66,11 +66,11 @@ pub struct Diagnosis {
     /// The indices of the operations that the cause blames.
     pub ops: Vec<u32>,
     /// Values that the failing operation could have returned instead.
-    pub possible: Vec<Datum>,
+    pub possible_values: Vec<Datum>,
     /// Whether no other value was possible.
     pub is_exhaustive: bool,
     /// The other fields as sentences, or empty if there is nothing to report.
-    pub told: String,
+    pub explanation: String,
 }
 
 /// The maximum number of edited histories that are checked for one violation.
@@ -80,8 +80,8 @@ const CHECK_LIMITS: Limits = Limits { steps: 100_000, bytes: 64 << 20 };
 
 /// Diagnoses a linearizability violation. The witness of any other level yields an empty diagnosis.
 pub fn diagnose(history: &History, kind: ModelKind, witness: &Witness) -> Diagnosis {
-    let counterexample = search_items(history, &witness.core);
-    let failing = counterexample.iter().find(|item| Some(item.op_index) == witness.last).copied();
+    let counterexample = search_items(history, &witness.counterexample);
+    let failing = counterexample.iter().find(|item| Some(item.op_index) == witness.failing_op).copied();
     let (Some(key), Some(failing)) = (witness.key, failing) else { return Diagnosis::default() };
     // Operations that completed after the violation were still pending when it happened.
     let counterexample = prefix(&counterexample, failing.deadline);
@@ -101,7 +101,7 @@ pub fn diagnose(history: &History, kind: ModelKind, witness: &Witness) -> Diagno
     let hypothesis = diagnoser.find_hypothesis();
     let sentences = diagnoser.explain(&values, is_exhaustive, hypothesis.as_ref());
     let (cause, ops) = hypothesis.map(|hypothesis| (hypothesis.cause, hypothesis.ops)).unzip();
-    Diagnosis { cause, ops: ops.unwrap_or_default(), possible: values, is_exhaustive, told: sentences }
+    Diagnosis { cause, ops: ops.unwrap_or_default(), possible_values: values, is_exhaustive, explanation: sentences }
 }
 
 /// A cause that would explain the history.

@@ -7,7 +7,7 @@ use crate::history::explain::minimize::prefix;
 use crate::history::initial::KeyContext;
 use crate::history::linear::{self, Order, Outcome};
 use crate::history::model::{Model, ModelKind, Store};
-use crate::history::op::{Answer, Call, Datum, SearchItem, Value};
+use crate::history::op::{Call, Datum, Response, SearchItem, Value};
 
 /// The maximum number of alternative values that are checked.
 const VALUES_MAX: usize = 24;
@@ -15,7 +15,7 @@ const VALUES_MAX: usize = 24;
 impl Diagnoser<'_> {
     /// Returns the values that the failing operation could have returned, and whether the list is exhaustive.
     pub(super) fn possible_values(&mut self) -> (Vec<Datum>, bool) {
-        let (Call::Read | Call::Dequeue, Some(Answer::Found(_))) = (self.failing.call, self.failing.response) else {
+        let (Call::Read | Call::Dequeue, Some(Response::Found(_))) = (self.failing.call, self.failing.response) else {
             return (Vec::new(), false);
         };
         let window = prefix(&self.key_items, self.failing.deadline);
@@ -29,7 +29,7 @@ impl Diagnoser<'_> {
         };
         let is_exhaustive = candidates.len() <= VALUES_MAX;
         let is_possible = |value: &Value| {
-            let response = Some(Answer::Found(*value));
+            let response = Some(Response::Found(*value));
             self.is_linearizable(&replace_item(&window, SearchItem { response, ..self.failing }))
         };
         let possible: Vec<Value> = candidates.into_iter().take(VALUES_MAX).filter(is_possible).collect();
@@ -114,7 +114,7 @@ impl Diagnoser<'_> {
         values.push(only_value.clone());
         let value = Value(u32::try_from(index).unwrap_or(u32::MAX));
         let call = Call::Cas { from: value, to: value };
-        let response = Some(Answer::Swapped(false));
+        let response = Some(Response::Swapped(false));
         let with_probe = replace_item(window, SearchItem { call, response, ..self.failing });
         let is_exhaustive =
             linear::check(KeyContext { values: &values, ..context }, self.kind, &with_probe, CHECK_LIMITS)

@@ -58,35 +58,35 @@ impl Diagnoser<'_> {
             Some(line) => format!("nothing else is wrong before line {line}"),
         };
         match hypothesis.cause {
-            Cause::Failed if hypothesis.ops.len() == 1 => format!(
+            Cause::FailedOpTookEffect if hypothesis.ops.len() == 1 => format!(
                 "{would_hold} if {blamed}, which was reported as failed, had taken effect. \
                  An operation that may have taken effect must be logged as unknown, not as failed."
             ),
-            Cause::Failed => format!(
+            Cause::FailedOpTookEffect => format!(
                 "{would_hold} if these operations, which were reported as failed, had taken effect: {blamed}. \
                  An operation that may have taken effect must be logged as unknown, not as failed."
             ),
-            Cause::Unwritten => "No operation wrote that value, not even one that failed.".to_owned(),
+            Cause::UnwrittenValue => "No operation wrote that value, not even one that failed.".to_owned(),
             Cause::WrittenLater => format!(
                 "That value first appears in {blamed}, which began later: \
                  check whether the events were logged in the order in which they happened."
             ),
-            Cause::Stale => format!("It looks like a stale answer: {otherwise_correct}."),
-            Cause::Lost => format!("{would_hold} if {blamed}, which was acknowledged, had been lost."),
-            Cause::LostOrTwice => {
+            Cause::StaleResponse => format!("It looks like a stale answer: {otherwise_correct}."),
+            Cause::LostOp => format!("{would_hold} if {blamed}, which was acknowledged, had been lost."),
+            Cause::LostOrDuplicated => {
                 let [lost, duplicated] = [0, 1].map(|index| {
                     hypothesis.ops.get(index).map_or_else(String::new, |&op| self.describer.noun_phrase(op))
                 });
                 format!("{would_hold} if {lost} had been lost, and also if {duplicated} had taken effect twice.")
             }
             Cause::StaleOrLost => format!("Either that answer is stale, or {blamed} was lost: {otherwise_correct}."),
-            Cause::Twice => {
+            Cause::DuplicatedOp => {
                 format!("{would_hold} if {blamed} had taken effect twice, as when a request is sent again.")
             }
-            Cause::Early => {
+            Cause::EarlyResponse => {
                 format!("{would_hold} if that answer had come later: check whether the events were logged in order.")
             }
-            Cause::Shared => {
+            Cause::LockHeldTwice => {
                 "Two processes held the lock at once, as when a lock expires while its holder is still working."
                     .to_owned()
             }

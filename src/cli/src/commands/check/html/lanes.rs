@@ -7,7 +7,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use check::history::{End, History, Op, Witness};
+use check::history::{Completion, History, Op, Witness};
 use history_formats::report;
 use maud::{Markup, html};
 use model::words::count_with_noun;
@@ -54,8 +54,8 @@ struct Diagram<'a> {
 
 impl<'a> Diagram<'a> {
     fn lay_out(history: &'a History, witness: Option<&Witness>) -> Self {
-        let conflicting = witness.map_or(&[][..], |witness| &witness.core);
-        let failing = witness.and_then(|witness| witness.last).or(conflicting.last().copied());
+        let conflicting = witness.map_or(&[][..], |witness| &witness.counterexample);
+        let failing = witness.and_then(|witness| witness.failing_op).or(conflicting.last().copied());
         let candidates = ops_on_failing_key(history, witness);
         let drawn = match failing {
             Some(failing) => select_around_failure(&candidates, conflicting, failing),
@@ -118,7 +118,7 @@ impl<'a> Diagram<'a> {
         let (left, right) = self.extent(index);
         let width = right.saturating_sub(left + BAR_END_INSET).max(BAR_WIDTH_MIN);
         let y = lane_y(self.lane_by_process[&op.process]);
-        let label = truncate_to_width(&report::asked(self.history, op), width.saturating_sub(LABEL_INSET + 1));
+        let label = truncate_to_width(&report::describe_op(self.history, op), width.saturating_sub(LABEL_INSET + 1));
         let times = match op.ended {
             Some(ended) => format!("time {} to {}", op.invoked.time, ended.time),
             None => format!("from time {}", op.invoked.time),
@@ -126,8 +126,8 @@ impl<'a> Diagram<'a> {
         let is_conflicting = self.conflicting.contains(&index);
         let is_failing = self.failing == Some(index);
         html! {
-            g.op.core[is_conflicting].last[is_failing].open[op.end == End::Unknown].failed[op.end == End::Failed] {
-                title { (report::deed(self.history, op)) " (line " (op.line) ", " (times) ")" }
+            g.op.core[is_conflicting].last[is_failing].open[op.completion == Completion::Unknown].failed[op.completion == Completion::Failed] {
+                title { (report::describe_op_with_process(self.history, op)) " (line " (op.line) ", " (times) ")" }
                 rect x=(left) y=(y - BAR_HEIGHT / 2) width=(width) height=(BAR_HEIGHT) rx="4" {}
                 text x=(left + LABEL_INSET) y=(y + BASELINE_OFFSET) { (label) }
             }
@@ -138,9 +138,9 @@ impl<'a> Diagram<'a> {
     /// axis.
     fn extent(&self, index: u32) -> (u32, u32) {
         let op = op_at(self.history, index);
-        let left = self.axis.x_by_event[&op.invoked.place];
+        let left = self.axis.x_by_event[&op.invoked.position];
         match op.ended {
-            Some(ended) if op.end != End::Unknown => (left, self.axis.x_by_event[&ended.place]),
+            Some(ended) if op.completion != Completion::Unknown => (left, self.axis.x_by_event[&ended.position]),
             _ => (left, self.axis.width),
         }
     }
@@ -166,11 +166,11 @@ impl EventAxis {
         let mut events = BTreeSet::new();
         for &index in drawn {
             let op = op_at(history, index);
-            events.insert(op.invoked.place);
-            events.extend(op.ended.map(|ended| ended.place));
+            events.insert(op.invoked.position);
+            events.extend(op.ended.map(|ended| ended.position));
         }
         let omitted = candidates.iter().filter(|index| !drawn.contains(index));
-        let omitted_calls: Vec<u32> = omitted.map(|&index| op_at(history, index).invoked.place).collect();
+        let omitted_calls: Vec<u32> = omitted.map(|&index| op_at(history, index).invoked.position).collect();
 
         let mut axis = Self { x_by_event: BTreeMap::new(), gaps: Vec::new(), width: MARGIN_X };
         let mut remaining_calls = omitted_calls.as_slice();

@@ -41,11 +41,11 @@ pub(super) fn render_page(name: &str, history: &History, report: &Report, settin
             body {
                 main {
                     h1 { (name) }
-                    p.soft { (report::size(history)) ", checked as " (report.kind) "." }
+                    p.soft { (report::describe_size(history)) ", checked as " (report.model) "." }
                     @for (level, verdict) in &report.verdicts {
-                        @if !matches!(verdict, Verdict::Fails(_)) { p.why { (report::sentence(*level, verdict)) } }
+                        @if !matches!(verdict, Verdict::Fails(_)) { p.why { (report::describe_verdict(*level, verdict)) } }
                     }
-                    @if report.verdicts.len() > 1 { p.why { (report::strongest(report)) } }
+                    @if report.verdicts.len() > 1 { p.why { (report::describe_strongest(report)) } }
                     @for (number, failure) in (1..).zip(&failures) {
                         (render_failure(history, failure, number, failures.len()))
                     }
@@ -77,10 +77,10 @@ fn collect_failures(history: &History, report: &Report, settings: Options) -> (V
             continue;
         }
         let (witnesses, has_found_all) =
-            check::history::failures(history, report.kind, settings, LINEARIZABILITY_FAILURES_MAX);
+            check::history::find_violations(history, report.model, settings, LINEARIZABILITY_FAILURES_MAX);
         is_complete = has_found_all;
         for witness in witnesses {
-            let diagnosis = check::history::diagnose(history, report.kind, &witness);
+            let diagnosis = check::history::diagnose(history, report.model, &witness);
             failures.push(Failure { level: *level, witness, diagnosis });
         }
     }
@@ -99,15 +99,15 @@ fn render_failure(history: &History, failure: &Failure, number: usize, failure_c
                     @if number < failure_count { a href={ "#failure-" (number + 1) } { "Next" span.keys { " (n)" } } }
                 }
             }
-            p.why { "It is not " (level.phrase()) ": " (witness.sentence) }
-            @if !diagnosis.told.is_empty() { p.cause { (diagnosis.told) } }
+            p.why { "It is not " (level.adjective()) ": " (witness.sentence) }
+            @if !diagnosis.explanation.is_empty() { p.cause { (diagnosis.explanation) } }
             (lanes::draw(history, Some(witness)))
-            (render_operation_table(history, &report::listing(history, witness, diagnosis)))
+            (render_operation_table(history, &report::select_listed_ops(history, witness, diagnosis)))
         }
     }
 }
 
-fn render_operation_table(history: &History, listing: &report::Listing) -> Markup {
+fn render_operation_table(history: &History, listing: &report::ListedOps) -> Markup {
     html! {
         @if !listing.shown.is_empty() {
             table {
@@ -118,13 +118,13 @@ fn render_operation_table(history: &History, listing: &report::Listing) -> Marku
                         tr {
                             td { (op.line) }
                             td { (history.processes()[op.process as usize]) }
-                            td { (report::asked(history, op)) }
+                            td { (report::describe_op(history, op)) }
                         }
                     }
                 }
             }
-            (render_omitted(listing.before, "earlier in this failure"))
-            (render_omitted(listing.unknown, "of unknown outcome, which can't explain the failure"))
+            (render_omitted(listing.omitted_earlier_count, "earlier in this failure"))
+            (render_omitted(listing.omitted_pending_count, "of unknown outcome, which can't explain the failure"))
         }
     }
 }

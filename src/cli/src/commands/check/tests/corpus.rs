@@ -13,7 +13,7 @@ thread_local! {
 }
 
 /// Writes a history into the folder `CUTSET_CORPUS`, if that variable is set.
-pub(super) fn keep(history: &[u8]) {
+pub(super) fn save(history: &[u8]) {
     let index = HISTORY_COUNT.get();
     if index >= HISTORIES_PER_TEST_MAX {
         return;

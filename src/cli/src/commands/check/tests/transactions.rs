@@ -1,4 +1,4 @@
-//! Histories of transactions: their formats, the flags, and what is said about them.
+//! Histories of transactions: their formats, flags and reports.
 
 use clap::Parser;
 
@@ -13,34 +13,34 @@ struct Command {
     options: Options,
 }
 
-/// What is printed and the exit code, or the complaint.
-pub(super) fn checked(text: &str, flags: &str) -> Result<(String, u8), String> {
+/// Returns the report and the exit code, or the error message.
+pub(super) fn check_with_flags(text: &str, flags: &str) -> Result<(String, u8), String> {
     let command = Command::try_parse_from(["check", "h"].into_iter().chain(flags.split_whitespace()));
     let options = command.map_err(|error| error.to_string())?.options;
-    corpus::keep(text.as_bytes());
-    match history_formats::read(text.as_bytes(), options.read_options()).map_err(|problem| problem.0)? {
-        Recorded::Transactions(recorder) => {
-            crate::commands::check::transactions::check("h", recorder, &options).map_err(|problem| problem.0)
+    corpus::save(text.as_bytes());
+    match history_formats::read(text.as_bytes(), options.read_options()).map_err(|error| error.0)? {
+        RecordedEvents::Transactions(recorder) => {
+            crate::commands::check::transactions::check("h", recorder, &options).map_err(|error| error.0)
         }
-        Recorded::Operations(..) => Err("has single operations".to_owned()),
+        RecordedEvents::Operations(..) => Err("has single operations".to_owned()),
     }
 }
 
-/// Events between bars, briefly: `0 ok [:r :x 1] [:w :y 2]`.
-fn edn(brief: &str) -> String {
+/// Expands events such as `0 ok [:r :x 1] [:w :y 2]`, separated by `|`, into EDN.
+fn edn(shorthand: &str) -> String {
     let event = |event: &str| {
         let mut words = event.trim().splitn(3, ' ');
         let (process, kind) = (words.next().unwrap(), words.next().unwrap());
         let value = words.next().map(|operations| format!(" :value [{operations}]")).unwrap_or_default();
         format!("{{:process {process} :type :{kind} :f :txn{value}}}\n")
     };
-    brief.split('|').map(event).collect()
+    shorthand.split('|').map(event).collect()
 }
 
 #[test]
 fn an_anomaly_is_named_with_its_transactions_their_lines_and_its_cycle() {
-    let told = "\
-h: 2 transactions of 2 processes on 2 keys, judged as rw-register.
+    let expected_text = "\
+h: 2 transactions by 2 processes on 2 keys, checked as rw-register.
 Read committed holds.
 Snapshot isolation holds.
 Serializability fails: write skew (G2-item).
@@ -51,7 +51,7 @@ Write skew (G2-item):
   T1 must come before T2: T1 read x = nil, which T2's write of 2 replaces.
   T2 must come before T1: T2 read y = nil, which T1's write of 1 replaces.
 ";
-    assert_eq!(checked(WRITE_SKEW, ""), Ok((told.to_owned(), FAILS)));
+    assert_eq!(check_with_flags(WRITE_SKEW, ""), Ok((expected_text.to_owned(), FAILS)));
 }
 
 #[test]
@@ -87,18 +87,18 @@ fn each_kind_of_evidence_has_its_sentence() {
             "  If T1 wrote x = 1 before T2 wrote x = 2: read skew (G-single).\n    T2 must come before T3: ",
         ),
     ];
-    for (brief, part) in cases {
-        let (told, code) = checked(&edn(brief), "").unwrap();
-        assert!(told.contains(part) && code == FAILS, "{told}");
+    for (shorthand, expected_text) in cases {
+        let (output, code) = check_with_flags(&edn(shorthand), "").unwrap();
+        assert!(output.contains(expected_text) && code == FAILS, "{output}");
     }
 }
 
 #[test]
-fn a_long_cycle_is_cut_short_in_words_and_whole_in_json() {
+fn a_long_cycle_is_truncated_in_text_but_complete_in_json() {
     let ring: Vec<String> = (0..20).map(|key| format!("0 ok [:r {key} nil] [:w {} 1]", (key + 1) % 20)).collect();
     let history = edn(&ring.join("|"));
-    assert!(checked(&history, "").unwrap().0.ends_with("  … and 8 more, which `--json` lists\n"));
-    assert_eq!(checked(&history, "--json").unwrap().0.matches("must come before").count(), 20);
+    assert!(check_with_flags(&history, "").unwrap().0.ends_with("  … and 8 more, which `--json` lists\n"));
+    assert_eq!(check_with_flags(&history, "--json").unwrap().0.matches("must come before").count(), 20);
 }
 
 #[test]
@@ -115,17 +115,20 @@ INFO [nemesis] jepsen.util - :nemesis\t:info\t:start\tnil";
  {:process 1, :type :info, :f :reconnect} {:process 0, :type :info, :value {:error 1.5}}
  {:process 1, :type :ok, :value ([:read :x ()] [:read :y (1)])}]";
     let in_one_list = format!("{{\"history\": [{}]}}", READ_SKEW.replace('\n', ",\n"));
-    let (told, _) = checked(READ_SKEW, "").unwrap();
-    assert!(told.starts_with("h: 2 transactions (0 failed, 1 of unknown outcome) of 2 processes on 2 keys"), "{told}");
-    assert!(told.contains("T2 must come before T1: T2 read x = [], which lacks T1's append of 1."), "{told}");
+    let (output, _) = check_with_flags(READ_SKEW, "").unwrap();
+    assert!(
+        output.starts_with("h: 2 transactions (0 failed, 1 of unknown outcome) by 2 processes on 2 keys"),
+        "{output}"
+    );
+    assert!(output.contains("T2 must come before T1: T2 read x = [], which lacks T1's append of 1."), "{output}");
     for text in [log, &log.replace("\t:", " "), without_f, &in_one_list, &READ_SKEW.replace('\n', "\r\n")] {
-        assert_eq!(checked(text, ""), Ok((told.clone(), FAILS)), "{text}");
+        assert_eq!(check_with_flags(text, ""), Ok((output.clone(), FAILS)), "{text}");
     }
 }
 
 #[test]
-fn the_level_that_is_asked_for_sets_the_exit_code() {
-    let open_order = edn("0 ok [:w :x 1] | 1 ok [:w :x 2] | 2 ok [:r :x 1]");
+fn the_requested_level_sets_the_exit_code() {
+    let unordered_writes = edn("0 ok [:w :x 1] | 1 ok [:w :x 2] | 2 ok [:r :x 1]");
     let cases = [
         (WRITE_SKEW, "--consistency serializable", FAILS, ""),
         (WRITE_SKEW, "--consistency snapshot-isolation", 0, ""),
@@ -133,16 +136,16 @@ fn the_level_that_is_asked_for_sets_the_exit_code() {
         (READ_SKEW, "--consistency read-committed", 0, ""),
         (READ_SKEW, "--consistency strongest --jobs 2", 0, "`--jobs` had no effect"),
         (&edn("0 ok [:r :x 1]"), "--consistency strongest", FAILS, ""),
-        (&open_order, "", 0, "Serializability holds.\nReal time and the order within a process were not checked"),
-        (&open_order, "--steps 0", UNKNOWN, "Serializability is unknown: "),
-        (&open_order, "--steps 0 --consistency strongest", UNKNOWN, "the limit of 0 steps. Raise `--steps`."),
-        (&open_order, "--steps 0 --consistency read-committed", 0, ""),
+        (&unordered_writes, "", 0, "Serializability holds.\nReal time and the order within a process were not checked"),
+        (&unordered_writes, "--steps 0", UNKNOWN, "Serializability is unknown: "),
+        (&unordered_writes, "--steps 0 --consistency strongest", UNKNOWN, "the limit of 0 steps. Raise `--steps`."),
+        (&unordered_writes, "--steps 0 --consistency read-committed", 0, ""),
         (&edn("0 ok [:r 1 0] [:w 2 1] | 1 ok [:r 2 5] [:w 1 1]"), "--initial 0 --initial 2=5", FAILS, "Write skew"),
         (&edn("0 ok [:r 1 0] | 1 ok [:r 2 nil]"), "--initial 0", FAILS, "but that key started with a value"),
     ];
-    for (text, flags, expected, part) in cases {
-        let (told, code) = checked(text, flags).unwrap();
-        assert!(code == expected && told.contains(part), "{flags}: {code}: {told}");
+    for (text, flags, expected_code, expected_text) in cases {
+        let (output, code) = check_with_flags(text, flags).unwrap();
+        assert!(code == expected_code && output.contains(expected_text), "{flags}: {code}: {output}");
     }
 }
 
@@ -150,7 +153,7 @@ const STALE: &str = "0 invoke [:append :x 1] | 0 ok | 1 invoke [:r :x nil] | 1 o
 
 #[test]
 fn a_stale_read_rules_out_only_strict_serializability() {
-    let told = "\
+    let expected_text = "\
 Serializability holds.
 Strict serializability fails: stale read (G-single-realtime).
 
@@ -160,10 +163,10 @@ Stale read (G-single-realtime):
   T1 must come before T2: T1 was acknowledged in line 2, before T2 began in line 3.
   T2 must come before T1: T2 read x = [], which lacks T1's append of 1.
 ";
-    let (said, code) = checked(&edn(STALE), "--consistency strict-serializable").unwrap();
-    assert!(said.ends_with(told) && code == FAILS, "{said}");
-    assert_eq!(checked(&edn(STALE), "").unwrap().1, 0);
-    let json = checked(&edn(STALE), "--consistency strongest --json").unwrap().0;
+    let (actual, code) = check_with_flags(&edn(STALE), "--consistency strict-serializable").unwrap();
+    assert!(actual.ends_with(expected_text) && code == FAILS, "{actual}");
+    assert_eq!(check_with_flags(&edn(STALE), "").unwrap().1, 0);
+    let json = check_with_flags(&edn(STALE), "--consistency strongest --json").unwrap().0;
     let json: serde_json::Value = serde_json::from_str(&json).unwrap();
     assert_eq!((&json["strongest"][0], &json["verdicts"][0]["verdict"]), (&"serializable".into(), &"fails".into()));
     assert_eq!([0, 1].map(|step| json["anomalies"][0]["cycles"][0][step]["dependency"].clone()), ["rt", "rw"]);
@@ -171,14 +174,14 @@ Stale read (G-single-realtime):
 
 #[test]
 fn a_transaction_without_an_invoke_follows_only_those_of_its_process() {
-    let strict = |brief| checked(&edn(brief), "--consistency strict-serializable").unwrap();
+    let strict = |shorthand| check_with_flags(&edn(shorthand), "--consistency strict-serializable").unwrap();
     assert_eq!(strict("0 ok [:append :x 1] | 0 ok [:r :x []]").1, FAILS);
-    let (told, code) = strict("0 ok [:append :x 1] | 1 ok [:r :x []]");
-    assert!(code == 0 && told.contains("Some transactions have no `invoke`"), "{told}");
+    let (output, code) = strict("0 ok [:append :x 1] | 1 ok [:r :x []]");
+    assert!(code == 0 && output.contains("Some transactions have no `invoke`"), "{output}");
 }
 
 #[test]
-fn other_levels_get_the_verdict_that_follows_or_none() {
+fn other_levels_get_a_derived_verdict_where_one_follows() {
     let stale = edn(STALE);
     let dirty_write = edn(
         "0 ok [:append :x 1] [:append :y 1] | 1 ok [:append :x 2] [:append :y 2] | 2 ok [:r :x [1 2]] [:r :y [2 1]]",
@@ -194,32 +197,32 @@ fn other_levels_get_the_verdict_that_follows_or_none() {
         (READ_SKEW, "strong-snapshot-isolation", FAILS, "Strong snapshot isolation fails"),
         (&stale, "strong-session-serializable", UNKNOWN, "is not checked"),
     ];
-    for (text, level, expected, part) in cases {
-        let (told, code) = checked(text, &format!("--consistency {level}")).unwrap();
-        assert!(code == expected && told.contains(part), "{level}: {code}: {told}");
+    for (text, level, expected_code, expected_text) in cases {
+        let (output, code) = check_with_flags(text, &format!("--consistency {level}")).unwrap();
+        assert!(code == expected_code && output.contains(expected_text), "{level}: {code}: {output}");
     }
 }
 
 #[test]
 fn events_need_no_process() {
-    let unnamed = |brief: &str| edn(brief).replace(":process 0 ", "").replace(":f :txn", "");
+    let without_process = |shorthand: &str| edn(shorthand).replace(":process 0 ", "").replace(":f :txn", "");
     let skew = "0 invoke [:w :x 1] [:r :y nil] | 0 invoke [:w :y 2] [:r :x nil] | 0 ok [:w :y 2] [:r :x nil] | 0 ok [:w :x 1] [:r :y nil]";
-    let (told, code) = checked(&unnamed(skew), "").unwrap();
+    let (output, code) = check_with_flags(&without_process(skew), "").unwrap();
     assert!(
-        told.starts_with("h: 2 transactions on 2 keys") && told.contains("T1 (no process, lines 1 and 4"),
-        "{told}"
+        output.starts_with("h: 2 transactions on 2 keys") && output.contains("T1 (no process, lines 1 and 4"),
+        "{output}"
     );
-    assert!(code == FAILS && told.contains("Write skew"), "{told}");
-    let failed = checked(&unnamed("0 invoke [:w :x 1] | 0 fail | 0 ok [:r :x 1]"), "").unwrap().0;
+    assert!(code == FAILS && output.contains("Write skew"), "{output}");
+    let failed = check_with_flags(&without_process("0 invoke [:w :x 1] | 0 fail | 0 ok [:r :x 1]"), "").unwrap().0;
     assert!(failed.contains("although T1 failed"), "{failed}");
     // The read that began before the write may be the one that ends last.
-    let alike = "0 invoke [:r :x nil] | 0 invoke [:w :x 1] | 0 ok [:w :x 1] | 0 invoke [:r :x nil] | 0 ok [:r :x 1] | 0 ok [:r :x nil]";
-    assert_eq!(checked(&unnamed(alike), "--consistency strict-serializable").unwrap().1, 0);
+    let identical_reads = "0 invoke [:r :x nil] | 0 invoke [:w :x 1] | 0 ok [:w :x 1] | 0 invoke [:r :x nil] | 0 ok [:r :x 1] | 0 ok [:r :x nil]";
+    assert_eq!(check_with_flags(&without_process(identical_reads), "--consistency strict-serializable").unwrap().1, 0);
 }
 
 #[test]
 fn json_holds_the_verdicts_and_the_cycle() {
-    let json: serde_json::Value = serde_json::from_str(&checked(READ_SKEW, "--json").unwrap().0).unwrap();
+    let json: serde_json::Value = serde_json::from_str(&check_with_flags(READ_SKEW, "--json").unwrap().0).unwrap();
     assert_eq!((&json["model"], &json["strongest"][0]), (&"list-append".into(), &"read-committed".into()));
     assert_eq!([0, 1, 2].map(|level| json["verdicts"][level]["verdict"].clone()), ["fails", "fails", "holds"]);
     let anomaly = &json["anomalies"][0];
@@ -230,7 +233,7 @@ fn json_holds_the_verdicts_and_the_cycle() {
 }
 
 #[test]
-fn a_flag_that_does_not_apply_says_so() {
+fn a_flag_that_does_not_apply_is_rejected() {
     let cases = [
         (WRITE_SKEW, "--model kv", "h: has transactions, and `--model` is for single operations"),
         (WRITE_SKEW, "--model rw-register", "leave `--model` out"),
@@ -246,61 +249,59 @@ fn a_flag_that_does_not_apply_says_so() {
         (WRITE_SKEW, "--initial z=0", "no transaction uses key \"z\""),
         (READ_SKEW, "--initial 0", "lists start empty"),
     ];
-    for (text, flags, part) in cases {
-        let problem = checked(text, flags).unwrap_err();
-        assert!(problem.contains(part), "{problem}");
+    for (text, flags, expected_text) in cases {
+        let error = check_with_flags(text, flags).unwrap_err();
+        assert!(error.contains(expected_text), "{error}");
     }
     let folder = tempfile::tempdir().unwrap();
     let single = folder.path().join("single");
-    std::fs::write(&single, lines("0 invoke write 1\n 0 ok write")).unwrap();
+    std::fs::write(&single, json_lines("0 invoke write 1\n 0 ok write")).unwrap();
     let options = Options {
-        consistency: Some(Consistency::Isolation(::check::transactions::Level::Serializable.into())),
-        ..options(single)
+        consistency: Some(Consistency::Isolation(check::transactions::Level::Serializable.into())),
+        ..default_options(single)
     };
     assert!(check_file(&options).unwrap_err().0.contains("`--consistency serializable` is for transactions"));
 }
 
 #[test]
 fn ambiguous_input_is_refused_with_its_cause_and_line() {
-    let single = lines("5 invoke write 1");
+    let single = json_lines("5 invoke write 1");
     let cases = [
         (edn("0 ok [:w :x 1] | 1 invoke [:w :x 1]"), "1 is written to key \"x\" here and in line 1"),
-        (edn("0 fail [:append 3 1] | 0 ok [:append 3 1]"), "also when a transaction is retried"),
+        (edn("0 fail [:append 3 1] | 0 ok [:append 3 1]"), "even when a transaction is retried"),
         (edn("0 ok [:w :x 1] | 1 ok [:w :y 1] [:w :y 1]"), "here and in line 2"),
         (edn("0 ok [:w :x 1] | 1 ok [:append :x 2]"), "as a register and as a list, here and in line 1"),
         (edn("0 ok [:append :x 1] | 1 ok [:r :x 1]"), "as a register and as a list"),
         (edn("0 ok [:w :x 1] | 1 ok [:w :x nil]"), "nil or a list where a single value belongs"),
-        (edn("0 invoke [:w :x 1] | 0 invoke [:w :x 2]"), "before its transaction of line 1 has ended"),
-        (edn("0 invoke [:w :x 1] | 0 ok [:w :x 2]"), "other operations than it began with in line 1"),
-        (edn("0 invoke [:r :x nil] | 0 ok [:r :y 2]"), "other operations than it began with"),
+        (edn("0 invoke [:w :x 1] | 0 invoke [:w :x 2]"), "before the one in line 1 has completed"),
+        (edn("0 invoke [:w :x 1] | 0 ok [:w :x 2]"), "different operations from those it invoked in line 1"),
+        (edn("0 invoke [:r :x nil] | 0 ok [:r :y 2]"), "different operations from those it invoked"),
         (edn("0 invoke [:r :x nil] | 0 ok"), "has no `value`"),
         (edn("0 ok [:w :x 1] | 1 ok [:w :x 2] [:cas :x 3]"), "operation 2 of this transaction is \"cas\""),
         (edn("0 ok [:w :x 1] | 1 ok :w :x 2"), "operation 1 of this transaction is not [function key value]"),
         (edn("0 ok [:w :x 1]") + "{:type :ok :f :txn :process 1 :vaule []}", "unknown field `vaule`"),
         (edn("0 ok [:w :x 1]") + "{:type :ok :f :txn}", "has no `value`"),
-        (edn("0 ok [:w :x 1]") + &single, "is no transaction, unlike those before it"),
-        (single + &edn("0 ok [:w :x 1]"), "is a transaction, but single operations stand before it"),
+        (edn("0 ok [:w :x 1]") + &single, "is not a transaction, unlike those before it"),
+        (single + &edn("0 ok [:w :x 1]"), "is a transaction, but the earlier events are single operations"),
     ];
-    for (text, part) in cases {
-        let problem = checked(&text, "").unwrap_err();
-        assert!(problem.starts_with("line 2: ") && problem.contains(part), "{problem}");
+    for (text, expected_text) in cases {
+        let error = check_with_flags(&text, "").unwrap_err();
+        assert!(error.starts_with("line 2: ") && error.contains(expected_text), "{error}");
     }
 }
 
 #[test]
-fn a_damaged_history_ends_in_a_report_or_a_problem() {
+fn a_corrupted_history_gives_a_report_or_an_error() {
     for text in [WRITE_SKEW, READ_SKEW] {
-        for at in 0..text.len() {
+        for index in 0..text.len() {
             for replacement in ["", "1", "[", "]"] {
-                let damaged = [&text[..at], replacement, &text[at + 1..]].concat();
-                match checked(&damaged, "") {
-                    Ok((told, _)) => assert!(told.contains("\nSerializability "), "{told}"),
-                    Err(problem) => {
+                let damaged = [&text[..index], replacement, &text[index + 1..]].concat();
+                match check_with_flags(&damaged, "") {
+                    Ok((output, _)) => assert!(output.contains("\nSerializability "), "{output}"),
+                    Err(error) => {
                         assert!(
-                            ["line ", "has ", "No transaction succeeded"]
-                                .iter()
-                                .any(|start| problem.starts_with(start)),
-                            "{problem}"
+                            ["line ", "has ", "No transaction succeeded"].iter().any(|start| error.starts_with(start)),
+                            "{error}"
                         );
                     }
                 }

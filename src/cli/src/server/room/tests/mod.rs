@@ -17,7 +17,7 @@ use model::Op;
 use model::scenario::Scheduled;
 use registry::Scenario;
 use serde_json::{Value, json};
-use sim::{Action, By, ProcessId, Time};
+use sim::{Action, Initiator, ProcessId, Time};
 use tokio::sync::watch;
 use tokio::task::{JoinHandle, yield_now};
 use tower::ServiceExt as _;
@@ -222,7 +222,7 @@ fn scenario(actions: &[Action<Op>]) -> Scenario {
                seed = 1\nuntil = '60s'\nposter = '1s'\nat = [{ time = '500ms', do = { crash = 'C' } }]";
     let mut scenario = course::lab_file::parse("x.toml", lab).unwrap().0.scenario;
     for (second, action) in (1..).zip(actions) {
-        scenario.script.push(Scheduled { at: Time(second * 1_000_000), by: By::Reader, action: action.clone() });
+        scenario.script.push(Scheduled { at: Time(second * 1_000_000), by: Initiator::Reader, action: action.clone() });
     }
     scenario
 }

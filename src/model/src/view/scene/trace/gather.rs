@@ -30,7 +30,7 @@ impl TraceView {
         let mut view = Self { since: first.map_or(Time::ZERO, |it| it.at), now: world.now(), rows, ..Self::default() };
         // A process has no link to itself that anybody could have changed.
         let (Latency::Fixed(hop) | Latency::Uniform(_, hop) | Latency::LongTail { usual: hop, .. }) =
-            world.quality(ProcessId(0), ProcessId(0)).latency;
+            world.link_quality(ProcessId(0), ProcessId(0)).latency;
         view.hop = hop;
         let update = |view: &mut Self, id: MsgId, sent: EventId, change: MessageChange| {
             if let Some(known) = view.messages.iter_mut().rfind(|it| it.id == id) {
@@ -51,7 +51,7 @@ impl TraceView {
                 EventKind::Sent { id, due, .. } => update(&mut view, id, event.id, MessageChange::Due(due)),
                 EventKind::Duplicated { copy, sent, due, .. } => update(&mut view, copy, sent, MessageChange::Due(due)),
                 EventKind::Delayed { id, sent, due, .. } => update(&mut view, id, sent, MessageChange::Delayed(due)),
-                EventKind::Waits { id, sent, .. } => update(&mut view, id, sent, MessageChange::Queued(at)),
+                EventKind::Queued { id, sent, .. } => update(&mut view, id, sent, MessageChange::Queued(at)),
                 EventKind::Delivered { id, sent, .. } => update(&mut view, id, sent, MessageChange::Delivered(at)),
                 EventKind::Dropped { id, sent, .. } => update(&mut view, id, sent, MessageChange::Lost(at)),
                 EventKind::Crashed { .. } => view.begin_outage(process, TraceSpanKind::Down, at),
@@ -67,7 +67,7 @@ impl TraceView {
         for old in world.in_flight().take(OLD_MESSAGES_MAX).filter(|it| it.sent < first.id) {
             update(&mut view, old.id, old.sent, MessageChange::Due(old.due));
         }
-        for process in (0..timeline.protocol().population()).map(ProcessId) {
+        for process in (0..timeline.protocol().process_count()).map(ProcessId) {
             if world.process(process).is_none() {
                 view.end_outage(process, TraceSpanKind::Down, None);
             } else if world.is_paused(process) {

@@ -52,7 +52,7 @@ impl CacheHistory {
     pub(super) fn start_from(&mut self, world: &World<App>) {
         let (now, dependency) = (world.now(), self.history.process);
         for caller in &mut self.callers {
-            caller.drift_ppm = world.drift(caller.id);
+            caller.drift_ppm = world.clock_drift_ppm(caller.id);
             let Some(cached) = world.process(caller.id).and_then(|process| process.cached(dependency)) else {
                 continue;
             };

@@ -59,6 +59,6 @@ pub(super) fn view(timeline: &Timeline<App>) -> Option<DependenciesView> {
 }
 
 fn rows(app: &App) -> Vec<TraceRow> {
-    let others = (0..app.population()).map(ProcessId).filter(|id| app.dependency_config(*id).is_none());
+    let others = (0..app.process_count()).map(ProcessId).filter(|id| app.dependency_config(*id).is_none());
     app.dependency_ids().chain(others).take(TRACE_ROWS_MAX).map(|id| TraceRow::new(id, "")).collect()
 }

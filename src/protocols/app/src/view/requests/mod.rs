@@ -25,10 +25,10 @@ struct Recent<'a> {
 
 /// Returns the trace, unless there are too many processes for a row each.
 pub(super) fn view(app: &App, names: &Names, timeline: &Timeline<App>) -> Option<TraceView> {
-    if usize::from(app.population()) > TRACE_ROWS_MAX {
+    if usize::from(app.process_count()) > TRACE_ROWS_MAX {
         return None;
     }
-    let browsers = (app.node_count..app.population()).map(|id| TraceRow::new(ProcessId(id), ""));
+    let browsers = (app.node_count..app.process_count()).map(|id| TraceRow::new(ProcessId(id), ""));
     let services = (0..app.database_id().0).map(|id| TraceRow::new(ProcessId(id), "service"));
     let rows = browsers.chain(services).chain([TraceRow::new(app.database_id(), "database")]).collect();
     let recent = Recent { app, names, timeline, events: recent_events(timeline, EVENTS_MAX).collect() };

@@ -23,7 +23,7 @@ const EVENTS_MAX: usize = 800;
 
 impl FiguresAndScenes<Self> for Clocks {
     fn scene(&self, kind: SceneKind, names: &Names, timeline: &Timeline<Self>) -> Option<SceneView> {
-        let fits = kind == SceneKind::Trace && usize::from(self.population()) <= TRACE_ROWS_MAX;
+        let fits = kind == SceneKind::Trace && usize::from(self.process_count()) <= TRACE_ROWS_MAX;
         fits.then(|| SceneView::Clocks(Box::new(self.clocks_view(names, timeline))))
     }
 }
@@ -57,11 +57,11 @@ impl Clocks {
     /// Puts each client next to the first replica it can reach: above the first replica, and below any other.
     fn rows(&self) -> Vec<TraceRow> {
         let replicas = || (0..self.replica_count).map(ProcessId);
-        let home = |client| replicas().find(|replica| self.linked(*replica, client)).unwrap_or(ProcessId(0));
+        let home = |client| replicas().find(|replica| self.are_linked(*replica, client)).unwrap_or(ProcessId(0));
         let mut rows = Vec::new();
         for replica in replicas() {
             let start = rows.len();
-            let clients = (self.replica_count..self.population()).map(ProcessId).filter(|it| home(*it) == replica);
+            let clients = (self.replica_count..self.process_count()).map(ProcessId).filter(|it| home(*it) == replica);
             rows.extend(clients.map(|client| TraceRow::new(client, "")));
             rows.insert(if replica.0 == 0 { rows.len() } else { start }, TraceRow::new(replica, ""));
         }

@@ -8,7 +8,7 @@ use model::view::scene::trace::{
     MessageContent, MessageRole, TraceEvent, TraceEventKind, TraceMessage, TraceRow, TraceView,
 };
 use model::words::describe_outcome;
-use sim::{EventKind, Loss, Timeline};
+use sim::{DropReason, EventKind, Timeline};
 
 use super::causality::delivery_behind;
 use super::writes::{KeyHistory, hue};
@@ -40,7 +40,9 @@ pub(super) fn gather(
                     TraceEvent { hue: read.map_or(0, |it| hue(it.0)), ..step },
                 ));
             }
-            EventKind::Dropped { id, loss: Loss::Picked(_), .. } | EventKind::Delayed { id, .. } => notable.push(*id),
+            EventKind::Dropped { id, reason: DropReason::Injected(_), .. } | EventKind::Delayed { id, .. } => {
+                notable.push(*id)
+            }
             EventKind::Noted(Note::VersionsReconciled(_)) => notable.extend(delivery().map(|it| it.id)),
             EventKind::Noted(note @ (Note::StampTooFarAhead { .. } | Note::WaitingForWallClock { .. })) => {
                 let Some(delivery) = delivery() else { continue };

@@ -56,7 +56,7 @@ impl<'a> KeyHistory<'a> {
         let stored = || replicas.clone().find_map(|id| Some(store(id).entries().next()?.0));
         let key = written.or_else(stored).unwrap_or_default();
         let mut history = Self { key, writes: Vec::new(), held: vec![vec![(Time::ZERO, &[][..])]; replicas.len()] };
-        let mut has_lied: Vec<bool> = replicas.clone().map(|id| world.lies(id)).collect();
+        let mut has_lied: Vec<bool> = replicas.clone().map(|id| world.is_fsync_lying(id)).collect();
         for event in events {
             let Some(who) = event.process else { continue };
             match &event.kind {

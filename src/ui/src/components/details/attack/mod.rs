@@ -4,9 +4,9 @@ mod options;
 mod session;
 
 use check::history::Level;
-use check::hunt::judge::history_promise;
+use check::hunt::checker::history_promise;
 use labs::attack::{Counterexample, DeclaredPromise, FaultGroup, Outcome};
-use labs::write::{Heading, lab_toml};
+use labs::toml_writer::{LabHeader, to_lab_toml};
 use leptos::prelude::*;
 use leptos::task::spawn_local;
 use model::view::InvariantView;
@@ -43,9 +43,9 @@ pub(super) fn AttackSheet() -> impl IntoView {
     });
     let found = Memo::new(move |_| progress.read().found.clone());
     Effect::new(move || {
-        if let Some(found) = found.get().filter(|found| session.opened_failure.get_value() != Some(found.number)) {
-            session.opened_failure.set_value(Some(found.number));
-            untrack(|| session.open_encoded_run(lab, &found.code, format!("Run {}, shrunk", found.number)));
+        if let Some(found) = found.get().filter(|found| session.opened_failure.get_value() != Some(found.run_number)) {
+            session.opened_failure.set_value(Some(found.run_number));
+            untrack(|| session.open_encoded_run(lab, &found.code, format!("Run {}, shrunk", found.run_number)));
             // The explanation may have appeared behind the verdict, which stays in sight.
             if let Some(panel) = lab.handle().find(".closer").filter(|_| matches_media("(min-width: 61.01rem)")) {
                 request_animation_frame(move || panel.set_scroll_top(panel.scroll_height()));
@@ -58,7 +58,7 @@ pub(super) fn AttackSheet() -> impl IntoView {
     };
     let can_judge_clients = lab.with_untracked(|state| {
         let scenario = &state.lab().scenario;
-        let promised = DeclaredPromise::of(&state.lesson_text.attack).and_then(|it| it.promise.consistency);
+        let promised = DeclaredPromise::decode(&state.lesson_text.attack).and_then(|it| it.promise.consistency);
         scenario.protocol.is_plain_store() && !scenario.clients.is_empty() && promised != Some(Level::Linearizable)
     });
     let is_own_run = move || {
@@ -67,7 +67,7 @@ pub(super) fn AttackSheet() -> impl IntoView {
             .read()
             .as_ref()
             .zip(progress.read().runs.last())
-            .is_some_and(|(target, last)| target.is_own_run(last))
+            .is_some_and(|(target, last)| target.is_original_run(last))
     };
     let is_unshrunk = move || is_own_run() && progress.read().smaller.len() <= 1;
     let has_only_invariants = move || session.promise.read().as_ref().is_some_and(|it| !it.promise.has_checks());
@@ -77,7 +77,7 @@ pub(super) fn AttackSheet() -> impl IntoView {
             if progress.read().has_survived()
                 && can_judge_clients
                 && has_only_invariants()
-                && !session.plan.read().judges_clients =>
+                && !session.plan.read().checks_linearizability =>
         {
             (None, sentence + " Linearizability wasn’t checked.")
         }
@@ -158,7 +158,7 @@ fn Explanation(found: Counterexample, is_unshrunk: bool) -> impl IntoView {
         let in_lab = invariant.map(|it| format!(" The lab shows this as a violation of “{it}”."));
         view! {
             <div class="attack-found">
-                <p><b>{format!("Broken promise, “{name}”: ")}</b>{narration_view(state, &found.facts)}"."{in_lab}</p>
+                <p><b>{format!("Broken promise, “{name}”: ")}</b>{narration_view(state, &found.description)}"."{in_lab}</p>
                 <details open={found.actions.len() <= ACTIONS_SHOWN} hidden={is_unshrunk || found.actions.is_empty()}>
                     <summary>{format!("What it takes: {}", count_with_noun(found.actions.len(), "action"))}</summary>
                     <ol>{actions}</ol>
@@ -215,7 +215,7 @@ fn Buttons(session: Session) -> impl IntoView {
 
 /// Returns a promise's name in the story's words. A lab's own promise is already in them.
 fn promise_name(state: &LabState, name: &str) -> String {
-    let is_own = DeclaredPromise::of(&state.lesson_text.attack).is_some_and(|it| it.promise.text == name);
+    let is_own = DeclaredPromise::decode(&state.lesson_text.attack).is_some_and(|it| it.promise.text == name);
     if is_own { name.replace('\'', "’") } else { state.in_lesson_terms(name, &[]) }
 }
 
@@ -229,7 +229,9 @@ fn Checked(session: Session) -> impl IntoView {
     let broken = Memo::new(move |_| session.progress.read().found.as_ref().map(|found| found.promise.clone()));
     move || {
         let mut promise = session.promise.get()?;
-        promise.checked.extend(session.plan.read().judges_clients.then(|| history_promise(Level::Linearizable)));
+        promise
+            .checked
+            .extend(session.plan.read().checks_linearizability.then(|| history_promise(Level::Linearizable)));
         let (checked, waived) = broken.get().map_or((promise.checked, promise.waived), |name| (vec![name], Vec::new()));
         let checked = (!checked.is_empty()).then(|| view! { "Checked: "<b>{list(checked)}"."</b> });
         let waived = (!waived.is_empty()).then(|| format!(" Not promised with these settings: {}.", list(waived)));
@@ -261,14 +263,14 @@ fn CommandLine(session: Session) -> impl IntoView {
         let Some(target) = session.target.get_untracked() else { return };
         let text = lab.with_untracked(|state| {
             let (lab, remark) = (state.lab(), untrack(command));
-            let heading = Heading {
+            let heading = LabHeader {
                 id: &lab.id,
                 title: &lab.title,
                 caption: &state.caption(),
                 poster: Time::ZERO,
-                remark: &remark,
+                comment: &remark,
             };
-            lab_toml(&target.run, &heading) + target.declared.as_ref().map_or("", |it| &it.toml)
+            to_lab_toml(&target.scenario, &heading) + target.declared_promise.as_ref().map_or("", |it| &it.toml)
         });
         note.set(download(&file(), "application/toml", &text));
     };

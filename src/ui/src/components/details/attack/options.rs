@@ -20,11 +20,11 @@ pub(super) fn PlanOptions(session: Session, can_judge_clients: bool) -> impl Int
         session.start(lab);
     };
     let counts = RUN_COUNTS.map(|runs| {
-        view! { <option value=runs prop:selected=move || plan.read().runs == runs>{count_with_noun(runs as usize, "run")}</option> }
+        view! { <option value=runs prop:selected=move || plan.read().run_count == runs>{count_with_noun(runs as usize, "run")}</option> }
     });
-    let set_runs = move |event| change(&|plan| plan.runs = target_value(&event).parse().unwrap_or(plan.runs));
+    let set_runs = move |event| change(&|plan| plan.run_count = target_value(&event).parse().unwrap_or(plan.run_count));
     let has_own_faults =
-        move || session.target.read().iter().flat_map(|it| &it.run.script).any(|it| it.action.does_harm());
+        move || session.target.read().iter().flat_map(|it| &it.scenario.script).any(|it| it.action.is_fault());
     let goal = move || {
         let LabPromise { promise, checked, .. } = session.promise.get()?;
         let goal = if checked.len() > 1 {
@@ -49,7 +49,7 @@ pub(super) fn PlanOptions(session: Session, can_judge_clients: bool) -> impl Int
             if is_on() { with_commas(session.added_faults(group) as u64) } else { "off".to_owned() }
         };
         view! {
-            <button type="button" data-fault=group.word() aria-pressed=move || aria_bool(is_on()) on:click=move |_| change(&toggle)>
+            <button type="button" data-fault=group.keyword() aria-pressed=move || aria_bool(is_on()) on:click=move |_| change(&toggle)>
                 <MarkIcon group/>{group.label()}<small aria-hidden="true">{count}</small>
             </button>
         }
@@ -64,7 +64,7 @@ pub(super) fn PlanOptions(session: Session, can_judge_clients: bool) -> impl Int
             {FaultGroup::ALL.into_iter().map(fault_switch).collect_view()}
             {can_judge_clients.then(|| view! {
                 <label>
-                    <input type="checkbox" prop:checked=move || plan.read().judges_clients on:change=move |_| change(&|plan| plan.judges_clients ^= true)/>
+                    <input type="checkbox" prop:checked=move || plan.read().checks_linearizability on:change=move |_| change(&|plan| plan.checks_linearizability ^= true)/>
                     "Also check that what clients saw is linearizable"
                 </label>
             })}

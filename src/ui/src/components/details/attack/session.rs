@@ -3,7 +3,7 @@
 use core::cell::OnceCell;
 
 use check::hunt::LabPromise;
-use labs::attack::{DeclaredPromise, FaultGroup, Plan, Preset, Target, from_text, to_text};
+use labs::attack::{DeclaredPromise, FaultGroup, Plan, Preset, Target, decode_message, encode_message};
 use leptos::prelude::*;
 use registry::Scenario;
 use sim::Time;
@@ -67,7 +67,7 @@ impl Session {
 
     /// Starts a lesson's attack. Without a preset, attacks the lab as it stands, unless that has been done.
     pub(super) fn start_requested_attack(self, lab: LabContext, preset: &str) {
-        let Some(Preset { plan, settings }) = from_text(preset) else {
+        let Some(Preset { plan, settings }) = decode_message(preset) else {
             if self.target.read_untracked().is_none() || self.has_lab_changed(lab) {
                 self.start(lab);
             }
@@ -90,7 +90,7 @@ impl Session {
         let is_current =
             |it: &Scenario| (&it.script, it.seed, it.until) == (&current.script, current.seed, current.until);
         match self.target.get().filter(|_| self.shown_scenario.read().as_ref().is_some_and(is_current)) {
-            Some(Target { run: Scenario { script, until, seed, .. }, .. }) => {
+            Some(Target { scenario: Scenario { script, until, seed, .. }, .. }) => {
                 Scenario { script, until, seed, ..current }
             }
             None => current,
@@ -99,12 +99,12 @@ impl Session {
 
     /// Counts the faults of a kind that the attack has added so far.
     pub(super) fn added_faults(self, group: FaultGroup) -> usize {
-        self.target.read().as_ref().map_or(0, |target| target.added_faults(&self.progress.read().runs, group))
+        self.target.read().as_ref().map_or(0, |target| target.count_added_faults(&self.progress.read().runs, group))
     }
 
     fn has_lab_changed(self, lab: LabContext) -> bool {
         let current = self.scenario_to_attack(lab);
-        self.target.read().as_ref().is_some_and(|target| target.run != current)
+        self.target.read().as_ref().is_some_and(|target| target.scenario != current)
     }
 
     /// Whether the lab's settings or actions are no longer those that were attacked.
@@ -129,7 +129,7 @@ impl Session {
         self.promise.set(Some(target.promise()));
         self.target.set(Some(target));
         self.opened_failure.set_value(None);
-        self.progress.set(Progress::started(self.plan.read_untracked().runs));
+        self.progress.set(Progress::started(self.plan.read_untracked().run_count));
         self.resume();
     }
 
@@ -137,14 +137,14 @@ impl Session {
     pub(super) fn resume(self) {
         let Some(target) = self.target.get_untracked() else { return };
         let (plan, done) = (self.plan.get_untracked(), self.progress.read_untracked().runs.len() as u32);
-        let rest = Plan { first_seed: plan.first_seed + done, runs: plan.runs - done, ..plan };
+        let rest = Plan { first_seed: plan.first_seed + done, run_count: plan.run_count - done, ..plan };
         self.progress.update(|progress| {
             progress.forget_failure();
             progress.is_running = true;
         });
-        self.worker.write_value().start_job(&to_text(&(
-            labs::encode_run(&target.run, Time::ZERO),
-            target.declared,
+        self.worker.write_value().start_job(&encode_message(&(
+            labs::encode_run(&target.scenario, Time::ZERO),
+            target.declared_promise,
             rest,
         )));
     }
@@ -161,8 +161,9 @@ impl Session {
         if let Some((_, code)) = progress.smaller.first().filter(|_| progress.runs.len() == number as usize) {
             self.open_encoded_run(lab, code, name);
         } else if let Some(target) = self.target.get_untracked() {
-            let is_own = number == 1 && progress.runs.first().is_some_and(|first| target.is_own_run(first));
-            let run = if is_own { target.own_run() } else { target.staged_run(&self.plan.get_untracked(), number) };
+            let is_own = number == 1 && progress.runs.first().is_some_and(|first| target.is_original_run(first));
+            let run =
+                if is_own { target.original_run() } else { target.generate_run(&self.plan.get_untracked(), number) };
             self.show_run_in_lab(lab, &run, run.until, name);
         }
     }
@@ -192,5 +193,5 @@ impl Session {
 }
 
 fn target_of(state: &LabState, run: Scenario) -> Target {
-    Target { run, declared: DeclaredPromise::of(&state.lesson_text.attack) }
+    Target { scenario: run, declared_promise: DeclaredPromise::decode(&state.lesson_text.attack) }
 }

@@ -3,7 +3,7 @@
 use leptos::prelude::*;
 use model::view::{ArrowEnd, MessageView};
 use sim::network::{Latency, Share};
-use sim::{Change, MsgId, ProcessId, Span, Time};
+use sim::{LinkOverride, MsgId, ProcessId, Span, Time};
 use viz::forms::quantity;
 use viz::lab::state::LabState;
 use viz::stage::node::epoch_class;
@@ -34,11 +34,11 @@ fn link_direction_table(
     from: ProcessId,
     to: ProcessId,
     is_cut: bool,
-    changed: Option<Change>,
+    changed: Option<LinkOverride>,
 ) -> AnyView {
     let quality = state.scenario.with(|scenario| {
         let own = scenario.network.links.iter().filter(|(a, b, _)| (*a, *b) == (from, to)).map(|(.., change)| *change);
-        own.chain(changed).fold(scenario.network.quality, sim::Quality::with)
+        own.chain(changed).fold(scenario.network.quality, sim::LinkQuality::with_override)
     });
     let ms = |span: Span| quantity::format(span.0 / 100, 1);
     let latency = match quality.latency {

@@ -1,6 +1,6 @@
 //! The addresses and texts under which a run is shared.
 
-use labs::write::{Heading, lab_toml};
+use labs::toml_writer::{LabHeader, to_lab_toml};
 use leptos::prelude::*;
 use leptos::task::spawn_local;
 use viz::dom::page::{attribute, find_in_page};
@@ -58,12 +58,12 @@ impl SharedRun {
         let style = format!("width:100%;height:{FRAME_HEIGHT_PX}px;border:0");
         let embed_code = maud::html! { iframe src=(frame) title={ (title) ": a live cluster" } loading="lazy" allow="fullscreen" style=(style) {} };
         let remark = format!("Run it: cutset run {}.toml\nSee it: {link}", lab.id);
-        let heading = Heading {
+        let heading = LabHeader {
             id: &lab.id,
             title: &lab.title,
             caption: &state.caption(),
             poster: snapshot.view.at,
-            remark: &remark,
+            comment: &remark,
         };
         let branch = if snapshot.branches.len() > 1 {
             format!("run {}", branch_letter(snapshot.branch))
@@ -90,7 +90,7 @@ impl SharedRun {
             ),
             embed_code: embed_code.0,
             embed_note: embed_note.concat(),
-            scenario_toml: state.scenario.with(|scenario| lab_toml(scenario, &heading)),
+            scenario_toml: state.scenario.with(|scenario| to_lab_toml(scenario, &heading)),
             playground_url: (!is_playground).then(|| format!("{}playground/#lab=playground&{run}", site_root_url())),
             embed_url: frame,
             link,

@@ -35,7 +35,7 @@ fn copies_are_what_machines_have_applied_and_clients_were_told_by_then() {
 #[test]
 fn a_standstill_grows_only_while_nobody_can_commit() {
     let mut state = deposed_leader_lab();
-    state.lesson_text.stake = Stake { standstill: Some("Stuck".into()), ..Stake::default() };
+    state.lesson_text.stake = Stake { outage_label: Some("Stuck".into()), ..Stake::default() };
     let tenths = |at| {
         state.seek(ms(at));
         let said = read(&standstill::render_total_stall_time(&state, "Stuck"));

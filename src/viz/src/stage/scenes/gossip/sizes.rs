@@ -6,7 +6,7 @@ use model::dials;
 use model::settings::Dial;
 use model::view::scene::GossipView;
 use registry::Scenario;
-use sim::By;
+use sim::Initiator;
 
 use crate::canvas::{Anchor, Label, Priority, TextStyle, point};
 use crate::stage::scenes::scene_canvas::SceneCanvas;
@@ -80,7 +80,7 @@ fn record_and_list_sizes(canvas: &SceneCanvas<'_>, current: Column) -> Vec<Colum
             tried.columns.assume((scenario.seed, others.map(|setting| setting.dial).collect()));
             tried.scenario = Some(scenario.clone());
         }
-        scenario.script.iter().any(|step| step.by == By::Reader)
+        scenario.script.iter().any(|step| step.by == Initiator::Reader)
     });
     let mut columns = tried.columns.results().to_vec();
     columns.retain(|other| other.nodes != current.nodes);

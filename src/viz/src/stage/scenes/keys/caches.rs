@@ -65,7 +65,7 @@ pub(super) fn draw(canvas: &mut SceneCanvas<'_>, view: &KeysView, database: Mach
     let homes = &view.homes[..view.homes.len().min(rows)];
     let unit =
         2.0 * (ring.client_half_size.y - 2.0) / homes.iter().map(|home| home.load.calls).sum::<u32>().max(1) as f32;
-    let all_keys: u32 = view.homes.iter().map(KeyHome::keys).sum();
+    let all_keys: u32 = view.homes.iter().map(KeyHome::key_count).sum();
     let stayed: u32 = view.homes.iter().enumerate().filter_map(|(row, home)| home.keys_by_origin.get(row)).sum();
     let moved = if view.placement.is_some() { all_keys.saturating_sub(stayed) } else { 0 };
     explain_keys(canvas, moved > 0);
@@ -83,8 +83,9 @@ pub(super) fn draw(canvas: &mut SceneCanvas<'_>, view: &KeysView, database: Mach
     let shelves = lay_out_caches(homes, corner, right, pitch);
     let changed_at = view.placement.as_ref().and_then(|placement| placement.changed_at).filter(|_| moved > 0);
     let flown = changed_at.map_or(1.0, |at| canvas.view.at.since(at).0 as f32 / FLIGHT_US);
-    let misses =
-        |home: &KeyHome| home.load.calls as f32 * (1.1 - home.cached.unwrap_or(0) as f32 / home.keys().max(1) as f32);
+    let misses = |home: &KeyHome| {
+        home.load.calls as f32 * (1.1 - home.cached.unwrap_or(0) as f32 / home.key_count().max(1) as f32)
+    };
     let miss_unit = (unit * database.calls as f32).min(70.0) / homes.iter().map(misses).sum::<f32>().max(1.0);
     let (mut outlet, mut inlet) = (ring.centre.y - ring.client_half_size.y + 2.0, entrance.y);
     ring.draw(canvas, view, |first, now| match (cache_hue(now.into()), first == now) {
@@ -151,16 +152,16 @@ fn draw_queue_wait_label(canvas: &mut SceneCanvas<'_>, database: MachineLoad, ti
 fn has_remapped_keys(homes: &[KeyHome], row: usize) -> bool {
     let first_here = |home: &KeyHome| home.keys_by_origin.get(row).copied().unwrap_or(0);
     let kept = first_here(&homes[row]);
-    kept < homes[row].keys() || kept < homes.iter().map(first_here).sum::<u32>()
+    kept < homes[row].key_count() || kept < homes.iter().map(first_here).sum::<u32>()
 }
 
 /// Places the shelves from a corner on, with the largest dots that fit the fullest.
 fn lay_out_caches(homes: &[KeyHome], corner: Point, right: f32, pitch: f32) -> CacheGrid {
-    let all_keys = homes.iter().map(KeyHome::keys).sum::<u32>().max(1);
+    let all_keys = homes.iter().map(KeyHome::key_count).sum::<u32>().max(1);
     let height = if pitch >= CAPTIONED_ROW_MIN { (pitch - 20.0).min(34.0) } else { pitch - 6.0 };
     let mut shelves =
         CacheGrid { left: corner.x, right, top: corner.y, dot_spacing: pitch, height, dot_pitch: 15.5, all_keys };
-    let most = homes.iter().map(|home| shelves.dot_count(home.keys())).max().unwrap_or(0).max(24);
+    let most = homes.iter().map(|home| shelves.dot_count(home.key_count())).max().unwrap_or(0).max(24);
     while shelves.dot_pitch > 3.0 && shelves.dot_position(0, most).x + shelves.dot_pitch / 2.0 > right {
         shelves.dot_pitch -= 0.5;
     }
@@ -173,7 +174,7 @@ fn draw_cache(canvas: &mut SceneCanvas<'_>, shelves: &CacheGrid, home: &KeyHome,
     canvas.rect("queue", point(shelves.left, y - half), point(shelves.right, y + half));
     canvas.reserve(Rect { left: shelves.left, top: y - half, right: shelves.right, bottom: y + half });
     if shelves.dot_spacing >= CAPTIONED_ROW_MIN {
-        let percent = (100 * home.cached.unwrap_or(0) + home.keys() / 2) / home.keys().max(1);
+        let percent = (100 * home.cached.unwrap_or(0) + home.key_count() / 2) / home.key_count().max(1);
         let style = if percent < 50 && !is_changing { TextStyle::FAULT } else { TextStyle::MUTED }.class("halo");
         let label = if is_changing {
             Label::new(style, &["keys remapped", "remapped"])

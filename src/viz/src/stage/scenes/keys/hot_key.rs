@@ -143,7 +143,7 @@ fn draw_machine_row(
     let class = if home.has_hot_key { HOT_KEY_HUE } else { "is-plain" };
     canvas.draw_ring(load.id, ProcessArea { at: point(machine, y), half_size }, class, Tone::Plain);
     if !canvas.is_narrow {
-        let label = Label::new(TextStyle::MUTED, &[count_with_noun(home.keys().into(), "key")]);
+        let label = Label::new(TextStyle::MUTED, &[count_with_noun(home.key_count().into(), "key")]);
         canvas.label(label.at(Anchor::end(point(bars.start - 7.0, y))));
     }
     draw_load_bar(canvas, home, hot_writes, bars, y, (pitch / 2.0 - 3.0).min(11.0));

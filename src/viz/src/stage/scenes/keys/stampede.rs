@@ -66,7 +66,7 @@ pub(super) fn draw(
 /// Says whether the cache has its keys.
 fn draw_cache_status(canvas: &mut SceneCanvas<'_>, cache: &KeyHome, at: Point) {
     const MISSING: &str = "hot key: missing";
-    let (cached, keys) = (cache.cached.unwrap_or(0), cache.keys());
+    let (cached, keys) = (cache.cached.unwrap_or(0), cache.key_count());
     let words = match (keys, cached) {
         (1, 0) => MISSING.to_owned(),
         (1, _) => "hot key: cached".to_owned(),

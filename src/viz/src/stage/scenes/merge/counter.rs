@@ -1,6 +1,6 @@
 //! Each replica's count as a segment for each author, above the crowd that really came.
 
-use model::view::scene::{CounterReplica, CounterUpdate, CounterView, Received};
+use model::view::scene::{CounterReplica, CounterUpdate, CounterView, IncomingState};
 use sim::ProcessId;
 
 use super::{Rows, draw_replica_network, replica_colour_class};
@@ -163,7 +163,9 @@ fn draw_replica_count(
         let anchor = Anchor::end(point(scale.x_at_count(total + free) - 5.0, y));
         canvas.label(Label::new(TextStyle::MUTED, &wordings).at(anchor).max_width(scale.width_of(free) - 7.0));
     }
-    if let Some(Received { content: CounterUpdate::Increment(more), is_in_flight: true, from, .. }) = replica.received {
+    if let Some(IncomingState { content: CounterUpdate::Increment(more), is_in_flight: true, from, .. }) =
+        replica.received
+    {
         let (start, end) = corners(total, more);
         canvas.rect(
             &["hollow absent ", replica_colour_class(from.index())].concat(),
@@ -179,7 +181,7 @@ fn draw_replica_count(
 /// Says what a replica was sent last, and what it made of that; or else whom it turned away.
 fn draw_last_merge_note(canvas: &mut SceneCanvas<'_>, replica: &CounterReplica, has_excess: bool, at: Point) {
     let after_symbol = Anchor::start(point(at.x + 19.0, at.y));
-    let Some(Received { from, content, is_in_flight, is_repeat }) = replica.received else {
+    let Some(IncomingState { from, content, is_in_flight, is_repeat }) = replica.received else {
         if let Some(from) = replica.lost_ack_from {
             let name = canvas.process_name(from);
             canvas.cross(point(at.x + 7.0, at.y));

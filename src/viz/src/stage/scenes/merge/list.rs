@@ -1,6 +1,6 @@
 //! Each replica's list, with a column for each item, and the list that it was sent last.
 
-use model::view::scene::{ItemState, ListCell, ListView, Received};
+use model::view::scene::{IncomingState, ItemState, ListCell, ListView};
 use sim::ProcessId;
 
 use super::{Rows, draw_replica_network, replica_colour_class};
@@ -100,7 +100,7 @@ fn draw_item(canvas: &mut SceneCanvas<'_>, cell: &ListCell, at: Point, half: Poi
 /// Draws a list that was sent, at the second of two heights, with arrows to the replica's own list at the first.
 fn draw_sent_list(
     canvas: &mut SceneCanvas<'_>,
-    received: &Received<Vec<ListCell>>,
+    received: &IncomingState<Vec<ListCell>>,
     own: &[ListCell],
     rows: Rows,
     pitch: f32,

@@ -25,7 +25,7 @@ pub(super) fn column_width(canvas: &SceneCanvas<'_>, view: &PoolView) -> f32 {
 
 /// Returns the words for an outcome, which are the lesson's if it has any.
 pub(super) fn outcome_words(state: &LabState, verdict: Verdict) -> &str {
-    state.lesson_text.stake.people.word_for(verdict).unwrap_or(match verdict {
+    state.lesson_text.stake.people.label_for(verdict).unwrap_or(match verdict {
         Verdict::Ok => "served",
         Verdict::Failed => "turned away",
         Verdict::Unknown => "no answer",

@@ -15,7 +15,7 @@ use crate::stage::scenes::scene_canvas::SceneCanvas;
 /// Returns a long and a short wording of a dependency's trouble, if it has any.
 pub(super) fn trouble_wordings(dependency: &DependencyState) -> Option<[String; 2]> {
     let slow = || dependency.slow_call.map(|call| [format!("slow: {} a call", format_span(call)), "slow".to_owned()]);
-    dependency.fault.map(|fault| [fault.word(); 2].map(str::to_owned)).or_else(slow)
+    dependency.fault.map(|fault| [fault.adjective(); 2].map(str::to_owned)).or_else(slow)
 }
 
 pub(super) fn draw(canvas: &mut SceneCanvas<'_>, view: &PoolView, area: Rect, has_pool: bool) {

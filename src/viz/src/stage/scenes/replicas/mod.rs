@@ -22,7 +22,7 @@ mod writers;
 
 use std::sync::Arc;
 
-use labs::{People, Thing};
+use labs::{ItemIcon, People};
 use maud::{Markup, html};
 use model::collections::members::Members;
 use model::view::{Decision, NodeView, ReplicaView, ReplicationView, Role, Status, ValuesView, View};
@@ -72,7 +72,7 @@ pub(crate) struct ReplicaScene {
     settled_index: u64,
     named_clients: People,
     /// The key that counts the lesson's stock, and the icon for one item.
-    stock_key: Option<(String, Thing)>,
+    stock_key: Option<(String, ItemIcon)>,
     min_visible_wait: Span,
     /// A fingerprint of the columns and the rows' dimensions.
     layout_fingerprint: u64,
@@ -144,7 +144,7 @@ impl ReplicaScene {
                 / metrics.font_size(TextStyle::STRONG),
             settled_index,
             named_clients: state.lesson_text.stake.people.clone(),
-            stock_key: state.lesson_text.stake.shelf.as_ref().map(|shelf| (shelf.key.clone(), shelf.thing)),
+            stock_key: state.lesson_text.stake.inventory.as_ref().map(|shelf| (shelf.key.clone(), shelf.icon)),
             min_visible_wait,
             layout_fingerprint,
         })

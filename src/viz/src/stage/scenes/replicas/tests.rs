@@ -204,12 +204,12 @@ fn a_server_that_answered_a_read_before_it_stored_the_write_is_no_overlap() {
     let to_others = |change: &dyn Fn(_, _) -> Action<Op>| {
         (1..3).all(|id| state.apply_action(change(ProcessId(0).into(), ProcessId(id).into())))
     };
-    assert!(to_others(&|from, to| Action::Cut { from, to, both: true }));
+    assert!(to_others(&|from, to| Action::Cut { from, to, both_ways: true }));
     request(&state, 3, Op::Put { key: "x".to_owned(), value: "new".to_owned() });
     state.seek(ms(50));
     request(&state, 4, Op::Get { key: "x".to_owned() });
     state.seek(ms(150));
-    assert!(to_others(&|from, to| Action::Heal { from, to, both: true }));
+    assert!(to_others(&|from, to| Action::Heal { from, to, both_ways: true }));
     state.seek(ms(2_000));
     let ops = &state.replicated_values().unwrap().quorum_ops;
     let [write, read] = &ops[..] else { panic!("{ops:?}") };
@@ -227,7 +227,7 @@ fn a_read_that_misses_an_unconfirmed_write_is_stale_only_if_another_read_has_see
             assert!(state.apply_action(Action::Cut {
                 from: ProcessId(0).into(),
                 to: ProcessId(id).into(),
-                both: true
+                both_ways: true
             }));
         }
         request(&state, 3, Op::Put { key: "x".to_owned(), value: "new".to_owned() });
@@ -279,7 +279,7 @@ fn a_write_is_drawn_as_lost_only_if_no_later_write_replaced_it() {
         let state = unscripted_lab(lab);
         let jump = |us| {
             (0..3).all(|id| {
-                state.apply_action(Action::SetClock { who: ProcessId(id).into(), change: ClockChange::Step(us) })
+                state.apply_action(Action::SetClock { target: ProcessId(id).into(), change: ClockChange::Step(us) })
             })
         };
         assert!(jump(5_000_000));
@@ -423,13 +423,13 @@ fn a_hub_stands_in_the_middle_and_a_majority_is_shaded_once_it_is_linked() {
     let state = unscripted_lab(two_leaders_lab(Size::Small));
     let link = |a, b| (ProcessId(a).into(), ProcessId(b).into());
     for (from, to) in (1..5).flat_map(|a| (a + 1..5).map(move |b| link(a, b))) {
-        assert!(state.apply_action(Action::Cut { from, to, both: true }));
+        assert!(state.apply_action(Action::Cut { from, to, both_ways: true }));
     }
     let scene = Picture::of(&state, wide_viewport(&state), None).scene;
     assert_eq!(scene.positions[1..5].iter().filter(|at| at.y < scene.positions[0].y).count(), 2);
     assert!(!drawn(&state).contains("<polygon"));
     let (from, to) = link(1, 2);
-    assert!(state.apply_action(Action::Heal { from, to, both: true }));
+    assert!(state.apply_action(Action::Heal { from, to, both_ways: true }));
     assert!(drawn(&state).contains("<polygon") && render_legend(&state).0.contains("linked majority"));
 }
 
@@ -525,7 +525,7 @@ fn lagging_candidate_lab(broken_rules: BrokenRaftRules) -> LabState {
     let mut lab = two_leaders_lab(Size::Small);
     lab.scenario.protocol = ProtocolConfig::Raft(RaftConfig { broken_rules, ..RaftConfig::default() });
     let state = unscripted_lab(lab);
-    let time_out = |id: ProcessId| Action::Expire { who: id.into(), timer: "election".into() };
+    let time_out = |id: ProcessId| Action::Expire { target: id.into(), timer: "election".into() };
     assert!(state.apply_action(time_out(A)));
     state.seek(ms(500));
     assert!(state.apply_action(Action::Crash(E.into())));

@@ -28,7 +28,7 @@ fn view_at(state: &LabState, at: u64) -> ClocksView {
 
 fn step_clock(state: &LabState, at: u64, who: ProcessId, by_ms: i64) {
     state.seek(ms(at));
-    assert!(state.apply_action(Action::SetClock { who: who.into(), change: ClockChange::Step(by_ms * 1_000) }));
+    assert!(state.apply_action(Action::SetClock { target: who.into(), change: ClockChange::Step(by_ms * 1_000) }));
 }
 
 fn assert_shows(state: &LabState, at: u64, expected: &[&str]) {
@@ -149,7 +149,7 @@ fn the_smallest_pictures_keep_both_stamps() {
 fn each_lab_opens_on_a_write_and_a_question_on_only_one() {
     for block in labs().filter(|block| LABS.contains(&&*block.lab.id)) {
         let writes = view_at(&start_lab_with_settings(block, &[]), block.opening().poster.0 / 1_000).writes.len();
-        assert!(writes == 1 || (writes > 1 && block.lesson_text.answered.is_none()), "{}", block.lab.id);
+        assert!(writes == 1 || (writes > 1 && block.lesson_text.answer_time.is_none()), "{}", block.lab.id);
     }
 }
 
@@ -161,10 +161,11 @@ fn random_action(random: &mut SeededRng, step: u64) -> Action<Op> {
         3 => Action::Wipe(who),
         4 => Action::Isolate(who),
         5 => Action::HealAll,
-        6 => {
-            Action::SetClock { who, change: ClockChange::Step(random.in_range(0, 4_000_000).cast_signed() - 2_000_000) }
-        }
-        7 => Action::SetClock { who, change: ClockChange::Drift(250_000) },
+        6 => Action::SetClock {
+            target: who,
+            change: ClockChange::Step(random.in_range(0, 4_000_000).cast_signed() - 2_000_000),
+        },
+        7 => Action::SetClock { target: who, change: ClockChange::Drift(250_000) },
         _ => {
             let op = Op::Put { key: "price".to_owned(), value: format!("£{step}") };
             Action::Request { to: ProcessId(random.in_range(3, 4) as u8).into(), op }

@@ -58,7 +58,7 @@ fn a_lab_opens_with_its_premise_and_without_its_answer() {
     ];
     for (id, premise, answer) in cases {
         let (block, state) = (labs().find(|block| block.lab.id == id).unwrap(), lab(id, &[]));
-        let [opens, answered] = [block.opening().poster, block.lesson_text.answered.unwrap()].map(|at| at.0 / 1_000);
+        let [opens, answered] = [block.opening().poster, block.lesson_text.answer_time.unwrap()].map(|at| at.0 / 1_000);
         let said = words(&state, opens) + &spoken(&state, opens);
         assert!(said.contains(premise) && !said.contains(answer) && !said.contains("theory"), "{said}");
         assert_eq!([answered - 100, answered].map(|at| has_theory(&state, at)), [false, true], "{id}");

@@ -42,7 +42,7 @@ fn an_answer_shows_cause_and_consequence_at_every_size_and_an_opening_does_not()
         let (state, block) = (lab(id, &[]), labs().find(|block| block.lab.id == id).unwrap());
         let opening = words(&state, block.opening().poster.0 / 1_000);
         assert!(parts.iter().all(|part| !opening.contains(part)), "{opening}");
-        state.seek(block.lesson_text.answered.unwrap());
+        state.seek(block.lesson_text.answer_time.unwrap());
         assert_legible(&state, parts);
     }
 }

@@ -50,7 +50,7 @@ fn a_page_is_slow_if_any_of_its_calls_is() {
 #[test]
 fn the_answer_about_pages_shows_one_slow_call_and_eight_fast_pages() {
     let state = lab("one-slow-call", &[]);
-    state.seek(labs().find(|block| block.lab.id == "one-slow-call").unwrap().lesson_text.answered.unwrap());
+    state.seek(labs().find(|block| block.lab.id == "one-slow-call").unwrap().lesson_text.answer_time.unwrap());
     assert_legible(&state, &["99 fast", "1 slow", "waited 1 s", ">8 fast", ">1%"]);
     assert!(render_scene_statistics(&state).0.contains("Last 20 pages: 8 fast, 12 slow."));
     let said = words(&state, 19_000);
@@ -134,7 +134,7 @@ fn a_repair_and_a_commit_have_the_same_marks() {
     let row = draw_step_row(StepKind::Loss(lanes[0], lanes[1]), "t1", &lanes, &lanes[1..]).0;
     let block = labs().find(|block| block.lab.number == "22-1").unwrap();
     let state = start_lab_with_settings(block, &[]);
-    state.seek(block.lesson_text.answered.unwrap());
+    state.seek(block.lesson_text.answer_time.unwrap());
     let commit = draw_scene(&state, DESK).unwrap().markup;
     for class in ["\"lifeline\"", "lifeline is-down", "\"band\"", "strand t1"] {
         assert!(row.contains(class) && commit.contains(class), "{class}");

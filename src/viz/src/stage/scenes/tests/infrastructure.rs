@@ -77,7 +77,7 @@ fn a_few_machines_in_zones_have_whole_names() {
     );
     let (lab, _) = course::lab_file::parse("a", &text).unwrap();
     let run = lab.start();
-    let picture = Drawing::scene_of(&run);
+    let picture = Drawing::first_supported_by(&run);
     let mut state = LabState::new(lab, run);
     state.lesson_text.stake.picture = picture;
     state.seek(ms(2_000));

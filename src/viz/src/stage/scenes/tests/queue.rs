@@ -46,7 +46,7 @@ fn totals_match_the_messages_in_the_trace() {
         let load = Load { node_count: scenario.nodes.len() as u8, clients: scenario.clients, config: config.into() };
         let mut run = sim::Timeline::new(load, scenario.seed, scenario.network, scenario.script, scenario.until);
         run.seek(ms(12_000));
-        let is_sent = |event: &sim::Event<Load>, kind: &str| matches!(&event.kind, EventKind::Sent { message, .. } if Load::kind(message) == kind);
+        let is_sent = |event: &sim::Event<Load>, kind: &str| matches!(&event.kind, EventKind::Sent { message, .. } if Load::message_kind(message) == kind);
         let sent = |kind| run.trace().iter().filter(|event| is_sent(event, kind)).count() as u32;
         let answers = run.trace().iter().filter(|event| matches!(event.kind, EventKind::Delivered { sent, .. } if is_sent(run.trace().get(sent).unwrap(), "answer")));
         state.seek(ms(14_000));
@@ -97,7 +97,7 @@ fn an_answer_shows_cause_and_consequence_and_the_opening_neither() {
     ];
     for (id, phrases) in cases {
         let (state, block) = (lab(id, &[]), labs().find(|block| block.lab.id == id).unwrap());
-        assert_says(&state, block.lesson_text.answered.unwrap().0 / 1_000, phrases);
+        assert_says(&state, block.lesson_text.answer_time.unwrap().0 / 1_000, phrases);
         let opening = block.opening().poster.0 / 1_000;
         let said = words(&state, opening);
         assert!(opening >= 2_000 && !phrases.iter().any(|phrase| said.contains(phrase)), "{id}: {said}");

@@ -195,8 +195,9 @@ fn a_press_on_an_arrow_finds_its_message_in_flight() {
 fn a_duplicate_is_named_because_its_arrow_hides_behind_the_original() {
     let state = lab("charge-twice", &[]);
     state.seek(ms(1_900));
-    let change = sim::Change { latency: None, loss: None, reordering: None, duplication: Some(sim::Share(1_000_000)) };
-    assert!(state.apply_action(Action::Shape { from: None, to: None, both: true, change: Some(change) }));
+    let change =
+        sim::LinkOverride { latency: None, loss: None, reordering: None, duplication: Some(sim::Share(1_000_000)) };
+    assert!(state.apply_action(Action::Shape { from: None, to: None, both_ways: true, change: Some(change) }));
     state.seek(ms(2_300));
     let said = text(&state, LAPTOP);
     assert!(said.matches("duplicated").count() == 2 && said.contains("Orders stored 4"), "{said}");

@@ -154,7 +154,7 @@ fn event_label(canvas: &SceneCanvas<'_>, event: &TraceEvent) -> Label {
     let (mut words, mut style) = (event.words.clone(), TextStyle::PLAIN);
     if let TraceEventKind::Answer { verdict, is_read: false } = event.kind {
         style = TextStyle::STRONG;
-        if let Some(word) = canvas.state.lesson_text.stake.people.word_for(verdict) {
+        if let Some(word) = canvas.state.lesson_text.stake.people.label_for(verdict) {
             words.insert(0, word.to_owned());
         }
     }

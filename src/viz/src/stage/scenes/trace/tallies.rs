@@ -37,7 +37,7 @@ pub(in crate::stage::scenes) fn draw(canvas: &mut SceneCanvas<'_>, left: f32) {
             is_harm,
         };
         let refused = outcome(unsuccessful_label(words, *count), failed, failed > 0);
-        return draw_footer(canvas, &[outcome(&words.accepted, count.succeeded, false), refused]);
+        return draw_footer(canvas, &[outcome(&words.accepted_label, count.succeeded, false), refused]);
     }
     let since = stake.tally_since.map(|at| format!(" since {}", format_span(at.since(Time::ZERO)))).unwrap_or_default();
     let (width, y) = ((canvas.width - left) / 2.0, canvas.height - 7.0);
@@ -52,7 +52,7 @@ pub(in crate::stage::scenes) fn draw(canvas: &mut SceneCanvas<'_>, left: f32) {
         let label =
             Label::of(share.clone().then(TextStyle::MUTED, &format!("\u{a0} {} of {all}", count.succeeded))).or(share);
         canvas.label(label.at(Anchor::start(point(x, y - 7.0)).by_bottom()).max_width(width - 6.0).required());
-        let title = words.accepted.replace('*', "");
+        let title = words.accepted_label.replace('*', "");
         canvas.fitted_text(
             TextStyle::PLAIN,
             Anchor::start(point(x, y)),

@@ -57,8 +57,10 @@ pub(super) fn draw(
         };
         let wordings = fault_wordings(view, span, &|id| canvas.process_name(id));
         draw_box(canvas, class, bounds, Label::new(style, &wordings));
-        if span.effect == FaultEffect::Failure && bounds.width() < canvas.text_width(style, span.fault.word()) + 2.0 {
-            canvas.label(Label::new(TextStyle::FAULT, &[span.fault.word()]).at(Anchor::right_of(bounds)));
+        if span.effect == FaultEffect::Failure
+            && bounds.width() < canvas.text_width(style, span.fault.adjective()) + 2.0
+        {
+            canvas.label(Label::new(TextStyle::FAULT, &[span.fault.adjective()]).at(Anchor::right_of(bounds)));
         }
     }
     let is_exposed = |answer: &&CachedAnswer| {
@@ -110,7 +112,7 @@ pub(super) fn fault_wordings(
     span: &DependencyFaultSpan,
     name: &dyn Fn(ProcessId) -> String,
 ) -> Vec<String> {
-    let fault = span.fault.word();
+    let fault = span.fault.adjective();
     let [cover, short] = match span.effect {
         FaultEffect::Unnoticed | FaultEffect::Failure => return vec![fault.to_owned()],
         FaultEffect::HiddenByCache => ["the cache", "cache"].map(str::to_owned),

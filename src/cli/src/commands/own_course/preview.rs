@@ -13,8 +13,8 @@ use site_generator::{Mode, SearchWriter, SiteUrl, SiteWriter};
 use walkdir::{DirEntry, WalkDir};
 
 use super::workspace::Workspace;
-use crate::out;
-use crate::problem::Problem;
+use crate::error::CliError;
+use crate::output;
 
 const POLL_INTERVAL: Duration = Duration::from_millis(60);
 
@@ -60,7 +60,7 @@ impl SharedStatus {
 
 impl Preview {
     /// Writes the site, or a page that lists the course's errors, and starts watching.
-    pub(crate) fn start(dir: &Path, url: SiteUrl) -> Result<Self, Problem> {
+    pub(crate) fn start(dir: &Path, url: SiteUrl) -> Result<Self, CliError> {
         let (workspace, mut writer) = Workspace::create(dir, url, Mode::Draft)?;
         writer.write_placeholder()?;
         let status = SharedStatus::default();
@@ -84,7 +84,7 @@ impl Preview {
     }
 
     /// The folder to serve.
-    pub(crate) fn site(&self) -> PathBuf {
+    pub(crate) fn site_folder(&self) -> PathBuf {
         self.workspace.site_folder()
     }
 
@@ -111,7 +111,7 @@ impl Watcher {
             if current != last_built && current == previous {
                 last_built.clone_from(&current);
                 match self.rebuild() {
-                    Ok(()) => out::line("Updated"),
+                    Ok(()) => output::println("Updated"),
                     Err(error) => self.report(&error),
                 }
             }
@@ -129,14 +129,14 @@ impl Watcher {
             }
         });
         for warning in course.warnings.iter().filter(|warning| !self.printed_warnings.contains(warning)) {
-            out::complain(format_args!("warning: {warning}"));
+            output::eprintln(format_args!("warning: {warning}"));
         }
         self.printed_warnings.clone_from(&course.warnings);
 
         // Sending fails only if the indexer has panicked, and that has already been printed.
         let _ = self.index_queue.send(Arc::clone(&course));
         // The new pages are already being served, so a failure here doesn't fail the rebuild.
-        self.writer.finish(&course, &pages).unwrap_or_else(out::complain);
+        self.writer.finish(&course, &pages).unwrap_or_else(output::eprintln);
         Ok(())
     }
 
@@ -145,7 +145,7 @@ impl Watcher {
         let problems: Vec<String> = error.to_string().lines().map(str::to_owned).collect();
         let count = problems.len();
         let noun = if count == 1 { "error" } else { "errors" };
-        out::complain(format_args!("{error}\n{count} {noun}. Pages update once the course has none"));
+        output::eprintln(format_args!("{error}\n{count} {noun}. Pages update once the course has none"));
         self.status.update(|status| status.problems = problems);
     }
 }
@@ -154,7 +154,7 @@ impl Watcher {
 fn run_indexer(search_writer: &SearchWriter, queue: &Receiver<Arc<Course>>) {
     while let Ok(course) = queue.recv() {
         let latest = queue.try_iter().last().unwrap_or(course);
-        search_writer.write_draft(&latest).unwrap_or_else(out::complain);
+        search_writer.write_draft(&latest).unwrap_or_else(output::eprintln);
     }
 }
 

@@ -3,8 +3,8 @@
 use std::path::{Path, PathBuf};
 use std::{fs, io};
 
-use crate::problem::Problem;
-use crate::{out, stock};
+use crate::error::CliError;
+use crate::{output, stock};
 
 const LESSON_FILE: &str = "lessons/our-database.md";
 
@@ -14,18 +14,18 @@ pub(crate) struct Options {
     dir: PathBuf,
 }
 
-pub(crate) fn run(Options { dir }: &Options) -> Result<(), Problem> {
+pub(crate) fn run(Options { dir }: &Options) -> Result<(), CliError> {
     let name = dir.display();
     if stock::is_course(dir) {
-        return Err(Problem(format!("{name} already holds a course; `cutset serve {name}` shows it")));
+        return Err(CliError(format!("{name} already holds a course; `cutset serve {name}` shows it")));
     }
     // A fresh repository or a file manager leaves hidden files.
     let is_visible = |entry: fs::DirEntry| !entry.file_name().as_encoded_bytes().starts_with(b".");
     if dir.is_file() || fs::read_dir(dir).is_ok_and(|entries| entries.flatten().any(is_visible)) {
-        return Err(Problem(format!("{name} is not an empty folder; choose a new one")));
+        return Err(CliError(format!("{name} is not an empty folder; choose a new one")));
     }
-    write_template(dir).map_err(|error| Problem::at(dir, &error))?;
-    out::line(format_args!(
+    write_template(dir).map_err(|error| CliError::at(dir, &error))?;
+    output::println(format_args!(
         "Started a course in {name}:\n  \
          {LESSON_FILE}  a lesson with a lab and a prediction\n  \
          course.toml              its title, its lessons and its tracks\n\

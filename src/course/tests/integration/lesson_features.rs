@@ -5,7 +5,7 @@ use crate::common;
 use course::{Block, Course, ProblemKind, claims, teaching_warnings};
 
 fn manifest() -> String {
-    common::map("part", &["one", "two", "three"])
+    common::manifest("part", &["one", "two", "three"])
 }
 
 const GLOSSARY: &str = r#"[[term]]
@@ -121,7 +121,7 @@ fn terms_values_notes_and_recalls_are_read() {
     assert_eq!(page.labs().next().unwrap().leaves_out, "Everything but <em>messages</em>.");
     let notes = page.notes().next().unwrap();
     assert_eq!((notes.minutes, &*notes.ask, &*notes.show), (10, "Who leads?", ""));
-    assert_eq!((&*page.recalls[0].question, &*page.recalls[0].from), ("What is <em>it</em>?", "one"));
+    assert_eq!((&*page.recalls[0].question, &*page.recalls[0].lesson), ("What is <em>it</em>?", "one"));
     assert_eq!(course.glossary[0].id, "fail-over");
 }
 
@@ -235,11 +235,11 @@ fn the_settings_that_prevent_a_challenge_must_be_valid_and_differ() {
 #[test]
 fn a_prevention_is_tested_by_a_search() {
     let report = claims::replay(&course());
-    assert_eq!(report.searched, 7);
-    assert_eq!(report.failed, []);
+    assert_eq!(report.searched_run_count, 7);
+    assert_eq!(report.failures, []);
     let unprevented = LESSON.replace("check_quorum = true", "pre_vote = true");
     let report = claims::replay(&read(&unprevented, GLOSSARY).unwrap());
-    let failures: Vec<String> = report.failed.iter().map(ToString::to_string).collect();
+    let failures: Vec<String> = report.failures.iter().map(ToString::to_string).collect();
     assert!(failures[0].contains("part/two.md:48: lab first: claimed that the challenge is prevented; found: its solution reaches the goals at "), "{failures:?}");
 }
 
@@ -306,8 +306,8 @@ fn the_order_of_choices_must_be_a_permutation() {
         read(&format!("{LESSON}\n```predict\n{question}\norder = '{order}'\n```\n"), GLOSSARY)
     };
     let course = read_with_order("cab").unwrap();
-    let question = course.lesson("two").unwrap().page.predicts().next().unwrap();
-    assert_eq!((&question.order[..], question.answer, question.answer_shown()), (&[2, 0, 1][..], 2, 0));
+    let question = course.lesson("two").unwrap().page.predictions().next().unwrap();
+    assert_eq!((&question.order[..], question.answer, question.answer_position()), (&[2, 0, 1][..], 2, 0));
     for invalid_order in ["ab", "aab", "abcd"] {
         assert!(
             read_with_order(invalid_order)

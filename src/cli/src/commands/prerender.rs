@@ -9,7 +9,7 @@ use std::path::PathBuf;
 
 use site_generator::{AssetSource, BuildInputs, Config, Mode, SiteUrl, SiteWriter};
 
-use crate::{out, stock};
+use crate::{output, stock};
 
 #[derive(Clone, Debug, clap::Args)]
 pub(crate) struct Options {
@@ -93,7 +93,7 @@ pub(crate) fn run(options: &Options) -> Result<(), site_generator::Error> {
     let course = writer.read_course()?;
     let pages = writer.write(&course)?;
     writer.finish(&course, &pages)?;
-    out::line(format_args!("{} pages in {}", pages.count(), options.out.display()));
+    output::println(format_args!("{} pages in {}", pages.count(), options.out.display()));
     Ok(())
 }
 
@@ -101,8 +101,8 @@ pub(crate) fn run(options: &Options) -> Result<(), site_generator::Error> {
 fn handle_requests(writer: &mut SiteWriter) {
     for _request in stdin().lines().map_while(Result::ok) {
         if let Err(error) = rebuild(writer) {
-            out::complain(error);
-            out::line("failed");
+            output::eprintln(error);
+            output::println("failed");
         }
     }
 }
@@ -110,8 +110,8 @@ fn handle_requests(writer: &mut SiteWriter) {
 fn rebuild(writer: &mut SiteWriter) -> Result<(), site_generator::Error> {
     let course = writer.read_course()?;
     let pages = writer.write(&course)?;
-    out::line(format_args!("written {}", pages.changed_count()));
+    output::println(format_args!("written {}", pages.changed_count()));
     writer.finish(&course, &pages)?;
-    out::line("checked");
+    output::println("checked");
     Ok(())
 }

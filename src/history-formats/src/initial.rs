@@ -2,23 +2,25 @@
 
 use std::str::FromStr;
 
-use check::history::{Answer, Call, Datum, End, History, InitialValueError, Key, Op, Recorder, Report, Value, Verdict};
+use check::history::{
+    Call, Completion, Datum, History, InitialValueError, Key, Op, Recorder, Report, Response, Value, Verdict,
+};
 use check::transactions::{self, Outcome};
 
-use crate::Problem;
+use crate::ReadError;
 use crate::literal::parse_datum;
-use crate::reader::Reading;
+use crate::reader::ReadOptions;
 use crate::scanner::Scanner;
 use crate::words::{NO_READ_NOTE, merged_number_note};
 
 /// One `--initial` argument: the initial value of a key, or of every key.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct First {
+pub struct InitialValue {
     key: Option<Datum>,
     value: Datum,
 }
 
-impl FromStr for First {
+impl FromStr for InitialValue {
     type Err = String;
 
     /// Parses `VALUE` or `KEY=VALUE`. Each side is a literal as in a history, or unquoted text.
@@ -47,23 +49,23 @@ fn parse_argument(text: &str) -> Result<Datum, String> {
 ///
 /// # Errors
 /// Fails if an initial value doesn't suit the events, or if no operation succeeded.
-pub fn history(
+pub fn finish_history(
     mut recorder: Recorder,
-    initial_values: &[First],
-    options: Reading,
-) -> Result<(History, Vec<String>), Problem> {
-    for First { key, value } in defaults_first(initial_values) {
+    initial_values: &[InitialValue],
+    options: ReadOptions,
+) -> Result<(History, Vec<String>), ReadError> {
+    for InitialValue { key, value } in defaults_first(initial_values) {
         let mut result = recorder.set_initial_value(key.as_ref(), value);
         if let Err(InitialValueError::UnknownKey(_)) = result
             && let Some(other) = key.as_ref().and_then(alternate_spelling)
         {
             result = recorder.set_initial_value(Some(&other), value);
         }
-        result.map_err(|error| Problem(format!("`--initial`: {error}")))?;
+        result.map_err(|error| ReadError(format!("`--initial`: {error}")))?;
     }
     let merged_number = if options.is_exact { None } else { recorder.merge_numeric_strings() };
     let history = recorder.finish();
-    let mut succeeded = history.ops().iter().filter(|op| op.answer().is_some()).peekable();
+    let mut succeeded = history.ops().iter().filter(|op| op.response().is_some()).peekable();
     if succeeded.peek().is_none() {
         return Err(nothing_tested_error("operation"));
     }
@@ -80,18 +82,18 @@ pub fn history(
 ///
 /// # Errors
 /// Fails if an initial value doesn't suit the events, or if no transaction committed.
-pub fn transactions(
+pub fn finish_transactions(
     mut recorder: transactions::Recorder,
-    initial_values: &[First],
-) -> Result<transactions::History, Problem> {
-    for First { key, value } in defaults_first(initial_values) {
+    initial_values: &[InitialValue],
+) -> Result<transactions::History, ReadError> {
+    for InitialValue { key, value } in defaults_first(initial_values) {
         let mut result = recorder.set_initial_value(key.as_ref(), value);
         if let Err(transactions::InitialValueError::UnknownKey(_)) = result
             && let Some(other) = key.as_ref().and_then(alternate_spelling)
         {
             result = recorder.set_initial_value(Some(&other), value);
         }
-        result.map_err(|error| Problem(format!("`--initial`: {error}")))?;
+        result.map_err(|error| ReadError(format!("`--initial`: {error}")))?;
     }
     let history = recorder.finish();
     let has_commit = history.transactions().iter().any(|transaction| transaction.outcome == Outcome::Committed);
@@ -99,13 +101,13 @@ pub fn transactions(
 }
 
 /// Orders the arguments so that a value for one key overrides a value for every key.
-fn defaults_first(initial_values: &[First]) -> impl Iterator<Item = &First> {
+fn defaults_first(initial_values: &[InitialValue]) -> impl Iterator<Item = &InitialValue> {
     let defaults = initial_values.iter().filter(|initial| initial.key.is_none());
     defaults.chain(initial_values.iter().filter(|initial| initial.key.is_some()))
 }
 
-fn nothing_tested_error(noun: &str) -> Problem {
-    Problem(format!("No {noun} succeeded, so nothing was tested. Check that the clients could reach the system."))
+fn nothing_tested_error(noun: &str) -> ReadError {
+    ReadError(format!("No {noun} succeeded, so nothing was tested. Check that the clients could reach the system."))
 }
 
 /// Converts between `12` and `"12"`, because a command line doesn't show which of them the history uses.
@@ -118,7 +120,7 @@ fn alternate_spelling(key: &Datum) -> Option<Datum> {
 }
 
 /// Suggests `--initial` if the history fails and a key's first reads agree on a value that had not been written yet.
-pub fn hint(history: &History, report: &Report) -> Option<String> {
+pub fn suggest_initial_value(history: &History, report: &Report) -> Option<String> {
     let failing_key = report.verdicts.iter().find_map(|(_, verdict)| match verdict {
         Verdict::Fails(witness) => Some(witness.key),
         _ => None,
@@ -150,7 +152,7 @@ pub fn hint(history: &History, report: &Report) -> Option<String> {
 /// value that is never written, and began before any write completed.
 fn infer_initial_value(history: &History, key: Key, ops: &[u32]) -> Option<Value> {
     let (failed, ops): (Vec<&Op>, Vec<&Op>) =
-        ops.iter().map(|&op| &history.ops()[op as usize]).partition(|op| op.end == End::Failed);
+        ops.iter().map(|&op| &history.ops()[op as usize]).partition(|op| op.completion == Completion::Failed);
     let mut written = vec![history.initial_value(key)];
     let mut first_write_invoked = u32::MAX;
     let mut first_write_deadline = u32::MAX;
@@ -162,14 +164,14 @@ fn infer_initial_value(history: &History, key: Key, ops: &[u32]) -> Option<Value
             Call::Append(_) => has_appends = true,
             Call::Acquire | Call::Release | Call::Enqueue(_) | Call::Dequeue => return None,
         }
-        first_write_invoked = first_write_invoked.min(op.invoked.place);
-        if op.answer() != Some(Answer::Swapped(false)) {
+        first_write_invoked = first_write_invoked.min(op.invoked.position);
+        if op.response() != Some(Response::Swapped(false)) {
             first_write_deadline = first_write_deadline.min(op.deadline());
         }
     }
     written.sort_unstable();
-    let as_read = |op: &&Op| match op.answer() {
-        Some(Answer::Found(value)) if op.invoked.place < first_write_deadline => {
+    let as_read = |op: &&Op| match op.response() {
+        Some(Response::Found(value)) if op.invoked.position < first_write_deadline => {
             Some((op.deadline() < first_write_invoked, value))
         }
         _ => None,

@@ -5,8 +5,8 @@ use std::path::PathBuf;
 use site_generator::{Destination, Mode, SiteUrl};
 
 use super::workspace::Workspace;
-use crate::out;
-use crate::problem::Problem;
+use crate::error::CliError;
+use crate::output;
 
 #[derive(Clone, Debug, clap::Args)]
 pub(crate) struct Options {
@@ -22,24 +22,24 @@ pub(crate) struct Options {
 }
 
 /// Builds the site in a temporary folder first, so that a failed build leaves the destination unchanged.
-pub(crate) fn run(options: &Options) -> Result<(), Problem> {
+pub(crate) fn run(options: &Options) -> Result<(), CliError> {
     let destination = Destination::open(&options.out)?;
     let (workspace, mut writer) = Workspace::create(&options.dir, options.url.clone(), Mode::Release)?;
 
     let course = writer.read_course()?;
-    out::line("Writing the search index, the link previews and the pages");
+    output::println("Writing the search index, the link previews and the pages");
     let pages = writer.write(&course)?;
-    out::line("Compressing");
+    output::println("Compressing");
     writer.finish(&course, &pages)?;
     for warning in &course.warnings {
-        out::complain(format_args!("warning: {warning}"));
+        output::eprintln(format_args!("warning: {warning}"));
     }
     destination.publish(&workspace.site_folder())?;
 
     let lesson_count = course.lessons().count();
     let noun = if lesson_count == 1 { "lesson" } else { "lessons" };
     let site = options.out.display();
-    out::line(format_args!(
+    output::println(format_args!(
         "Built {lesson_count} {noun} in {site}. Copy it to any web server, or try `cutset serve {site}`"
     ));
     Ok(())
