@@ -1,51 +1,7 @@
-//! Describes a run in plain text.
+//! Describes the state of a run for transcripts.
 
-use labs::Lab;
-use model::scenario::ValidationError;
-use model::view::{EventKind, NodeView, Role, Status, StoreEntry, View};
+use model::view::{NodeView, Role, Status, StoreEntry, View};
 use model::words::join_with_and;
-use sim::Time;
-
-/// A lab's run up to its poster.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Transcript {
-    /// The key events, sorted by time.
-    pub lines: Vec<Line>,
-    /// The number of client requests and commits that were left out for brevity.
-    pub omitted_count: usize,
-    /// The state at the poster; see [`describe_state`].
-    pub state: Vec<String>,
-}
-
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Line {
-    pub at: Time,
-    pub kind: EventKind,
-    /// A short sentence without a full stop.
-    pub text: String,
-}
-
-/// Above this many events, client requests and commits are left out.
-const LINES_MAX: usize = 24;
-
-impl Transcript {
-    pub fn from_lab(lab: &Lab) -> Result<Self, ValidationError> {
-        let mut run = lab.scenario.start()?;
-        run.seek(lab.poster);
-        let mut lines: Vec<Line> = run
-            .events(Time::ZERO, lab.poster)
-            .into_iter()
-            .filter(|event| event.kind.belongs_in_run_summary())
-            .map(|event| Line { at: event.at, kind: event.kind, text: event.text })
-            .collect();
-        let total_count = lines.len();
-        if total_count > LINES_MAX {
-            lines.retain(|line| !matches!(line.kind, EventKind::ClientOp | EventKind::RequestStep | EventKind::Commit));
-        }
-        let omitted_count = total_count - lines.len();
-        Ok(Self { lines, omitted_count, state: describe_state(&run.view()) })
-    }
-}
 
 /// Returns one sentence for each node, followed by one for each client that is waiting for a response.
 pub fn describe_state(view: &View) -> Vec<String> {

@@ -1,9 +1,9 @@
 //! Formats the report on a history of single operations, as text or as JSON.
 
-use crate::words::count_with_noun;
 use check::history::{
     Call, Cause, Completion, Diagnosis, History, Level, Op, Report, Response, Verdict, Witness, diagnose,
 };
+use model::words::pluralize;
 use serde::Serialize;
 
 /// The maximum number of a counterexample's operations that are listed.
@@ -20,11 +20,11 @@ pub fn render_text(file_name: &str, history: &History, report: &Report) -> Strin
             lines.push(diagnosis.explanation);
         }
         if selection.omitted_pending_count > 0 {
-            let omitted = count_with_noun(selection.omitted_pending_count, "operation", "operations");
+            let omitted = pluralize(selection.omitted_pending_count as u64, "operation", "operations");
             lines.push(format!("  not shown: {omitted} of unknown outcome, which can't explain it"));
         }
         if selection.omitted_earlier_count > 0 {
-            let omitted = count_with_noun(selection.omitted_earlier_count, "earlier operation", "earlier operations");
+            let omitted = pluralize(selection.omitted_earlier_count as u64, "earlier operation", "earlier operations");
             lines.push(format!("  not shown: {omitted}"));
         }
         for index in selection.shown {
@@ -71,9 +71,9 @@ pub fn select_listed_ops(history: &History, witness: &Witness, diagnosis: &Diagn
 pub fn describe_size(history: &History) -> String {
     format!(
         "{} by {} on {}",
-        count_with_noun(history.ops().len(), "operation", "operations"),
-        count_with_noun(history.processes().len(), "process", "processes"),
-        count_with_noun(history.key_count() as usize, "key", "keys"),
+        pluralize(history.ops().len() as u64, "operation", "operations"),
+        pluralize(history.processes().len() as u64, "process", "processes"),
+        pluralize(history.key_count() as usize as u64, "key", "keys"),
     )
 }
 

@@ -9,12 +9,3 @@ pub(crate) fn merged_number_note(number: i64) -> String {
          Knossos and Elle keep them apart, and so does `cutset check --exact-values`."
     )
 }
-
-pub(crate) fn count_with_noun(count: usize, singular: &str, plural: &str) -> String {
-    format!("{count} {}", if count == 1 { singular } else { plural })
-}
-
-/// `text` must start with an ASCII character.
-pub(crate) fn capitalize(text: &str) -> String {
-    text[..1].to_uppercase() + &text[1..]
-}

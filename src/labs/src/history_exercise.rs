@@ -9,6 +9,7 @@ use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 use check::history::{
     Datum, Event, EventType, Function, History, Level, Limits, Options, Recorder, Report, Verdict, check_history,
 };
+use model::words::capitalize;
 use serde::{Deserialize, Serialize};
 
 pub const PROCESSES_MAX: usize = 6;
@@ -152,11 +153,6 @@ impl HistoryChallenge {
     pub fn is_solved_by(&self, processes: &[String], operations: &[Operation]) -> bool {
         self.goal_statuses(processes, operations).iter().all(|goal| goal.is_reached)
     }
-}
-
-fn capitalize(text: &str) -> String {
-    let mut chars = text.chars();
-    chars.next().map_or_else(String::new, |first| first.to_uppercase().chain(chars).collect())
 }
 
 /// Parses the syntax of a lesson's `history` block: `write x 1`, `read x nothing`.

@@ -3,10 +3,9 @@
 use std::path::Path;
 
 use check::{Goal, Predicate, SpanText};
-use course::transcript::Transcript;
+use course::transcript::describe_state;
 use course::{Block, Course, claims};
 use labs::Claim;
-use model::view::EventKind;
 use sim::{Span, Time};
 
 fn fixture_course() -> Course {
@@ -25,28 +24,16 @@ fn true_claims_hold() {
 }
 
 #[test]
-fn a_transcript_has_the_fault_and_each_nodes_state() {
+fn a_transcript_describes_each_nodes_state() {
     let course = fixture_course();
     let lesson = course.lesson("leaders").expect("the lesson exists");
     let lab = &lesson.page.lab("split").expect("the lab exists").lab;
-    let transcript = Transcript::from_lab(lab).expect("the scenario is valid");
-    let faults: Vec<&str> =
-        transcript.lines.iter().filter(|line| line.kind == EventKind::Fault).map(|line| &*line.text).collect();
-    assert_eq!(faults, ["The lesson cuts A and B from C, D and E"]);
-    assert!(transcript.lines.iter().all(|line| line.at <= lab.poster), "the transcript ends at the poster");
-    assert!(
-        transcript.lines.len() <= 24 && transcript.omitted_count > 0,
-        "expected a shortened transcript, got {} lines",
-        transcript.lines.len()
-    );
-    let state_of_a = &transcript.state[0];
+    let mut run = lab.start();
+    run.seek(lab.poster);
+    let state = describe_state(&run.view());
+    let state_of_a = &state[0];
     assert!(state_of_a.starts_with("A leads in term 1; its log has "), "{state_of_a}");
-    assert_eq!(
-        transcript.state.iter().filter(|line| line.contains(" leads in term ")).count(),
-        2,
-        "{:?}",
-        transcript.state
-    );
+    assert_eq!(state.iter().filter(|line| line.contains(" leads in term ")).count(), 2, "{state:?}");
 }
 
 #[test]

@@ -4,8 +4,7 @@
 
 use check::transactions::Level::{self, ReadCommitted, Serializable, SnapshotIsolation, StrictSerializable};
 use check::transactions::{AnomalyKind, Report, Verdict};
-
-use crate::words::capitalize;
+use model::words::capitalize;
 
 /// An isolation level, bracketed by two that the checker decides directly.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

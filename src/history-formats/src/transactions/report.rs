@@ -5,10 +5,12 @@ use check::transactions::{
     Anomaly, AnomalyKind, Conflict, Dependency, Describer, Evidence, History, KeyKind, Level, Outcome, Report, Verdict,
     transaction_name,
 };
+use model::words::capitalize;
+use model::words::pluralize;
 use serde::Serialize;
 
 use super::levels::NamedLevel;
-use crate::words::{NO_READ_NOTE, capitalize, count_with_noun, merged_number_note};
+use crate::words::{NO_READ_NOTE, merged_number_note};
 
 /// The maximum number of transactions, and of steps in a cycle, that the text report lists.
 const LISTED_MAX: usize = 12;
@@ -82,12 +84,12 @@ pub fn describe_size(history: &History) -> String {
     let processes = if history.has_unnamed_process() {
         String::new()
     } else {
-        format!(" by {}", count_with_noun(history.processes().len(), "process", "processes"))
+        format!(" by {}", pluralize(history.processes().len() as u64, "process", "processes"))
     };
     format!(
         "{}{outcomes}{processes} on {}",
-        count_with_noun(history.transactions().len(), "transaction", "transactions"),
-        count_with_noun(history.key_count(), "key", "keys"),
+        pluralize(history.transactions().len() as u64, "transaction", "transactions"),
+        pluralize(history.key_count() as u64, "key", "keys"),
     )
 }
 

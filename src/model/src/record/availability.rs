@@ -221,7 +221,7 @@ impl AvailabilityTracker {
         let Some(server) = event.process.map(ProcessId::index).filter(|server| *server < self.servers) else { return };
         match (&event.kind, &mut self.durable[server]) {
             (EventKind::FsyncSet { is_lying: true, .. }, durable @ None) => {
-                *durable = Some(self.quorums[server].clone())
+                *durable = Some(self.quorums[server].clone());
             }
             (EventKind::FsyncSet { is_lying: false, .. }, durable) => *durable = None,
             (EventKind::Wiped { .. }, Some(durable)) => durable.clone_from(&self.initial_quorum),

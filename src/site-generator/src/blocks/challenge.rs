@@ -2,8 +2,8 @@
 
 use labs::{Challenge, Lab};
 use maud::{Markup, PreEscaped, html};
+use model::words::count_with_noun;
 
-use crate::components::format::pluralise;
 use crate::components::icons::icon;
 use crate::components::text::inline_markup;
 
@@ -32,7 +32,7 @@ pub(super) fn render(lab: &Lab, challenge: &Challenge, number: &str) -> Markup {
                     @match challenge.fault_budget {
                         0 => "You can pass without breaking anything.",
                         budget => {
-                            "You can cause " (pluralise(budget as usize, "fault"))
+                            "You can cause " (count_with_noun(budget.into(), "fault"))
                             ". Sending requests and undoing faults are free."
                         }
                     }

@@ -21,16 +21,6 @@ pub(crate) fn number_word(number: usize) -> String {
     WORDS.split(' ').nth(number).map_or_else(|| number.to_string(), str::to_owned)
 }
 
-/// Formats a count with its noun: "1 lab", "3 labs".
-pub(crate) fn pluralise(number: usize, noun: &str) -> String {
-    format!("{number} {noun}{}", if number == 1 { "" } else { "s" })
-}
-
-pub(crate) fn capitalise(word: &str) -> String {
-    let mut chars = word.chars();
-    chars.next().map_or_else(String::new, |first| first.to_uppercase().chain(chars).collect())
-}
-
 /// Returns "40 min", "3 h" or "4 h 06 min".
 pub(crate) fn format_minutes(minutes: u32) -> String {
     match (minutes / 60, minutes % 60) {

@@ -94,7 +94,7 @@ impl Sheet {
         }
     }
 
-    /// Returns its WASM chunk, as `app::components::details` names it. A tab's sheets share one, except that the logs have
+    /// Returns its WASM chunk, as `ui::components::details` names it. A tab's sheets share one, except that the logs have
     /// their own, because most labs open on their tab.
     pub const fn chunk_name(self) -> &'static str {
         match self.tab() {

@@ -1,7 +1,7 @@
 //! The lazily loaded parts of a lab, as tables of function pointers, and the commands that wait for them.
 //!
 //! The WASM is split by what each entry point can reach (`src/site-generator/split.md`). So the first chunk has to call
-//! later ones through these tables: to name one of their functions would pull it in. `app::entry` fills the tables.
+//! later ones through these tables: to name one of their functions would pull it in. `ui::entry` fills the tables.
 
 use core::cell::{Cell, RefCell};
 

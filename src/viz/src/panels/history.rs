@@ -1,5 +1,5 @@
 //! Histories of client operations: a lane for each process, the verdict of each consistency model, and the operations
-//! that can't be ordered. The editor around them is `app::components::history_editor`.
+//! that can't be ordered. The editor around them is `ui::components::history_editor`.
 
 pub mod draw;
 pub mod editor;

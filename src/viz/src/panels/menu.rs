@@ -1,7 +1,7 @@
 //! The short menu that a press on a machine or a message opens, and which menu is open.
 //!
 //! The short menu isn't a component, so that Crash and Pause work without another download. Its *More…* leads to the
-//! full one, in `app::components::menus`.
+//! full one, in `ui::components::menus`.
 
 pub(crate) mod placement;
 

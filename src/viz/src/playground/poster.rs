@@ -102,7 +102,7 @@ fn render_header_placeholder(sentence: &Sentence, starts: &[ProtocolPreset]) -> 
     }
 }
 
-/// The placeholder for the toolbar of `app::components::playground`.
+/// The placeholder for the toolbar of `ui::components::playground`.
 fn render_toolbar_placeholder() -> Markup {
     html! {
         div.says-note.needs-script data-own {

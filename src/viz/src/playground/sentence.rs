@@ -7,6 +7,7 @@ use model::chunks::AnyConfig as _;
 use model::dials;
 use model::op::OpKind;
 use model::settings::{Dial, FieldRef, Setting, Table, entries};
+use model::words::capitalize;
 use model::words::with_commas;
 use registry::Scenario;
 use sim::{Action, Latency, ProcessId, Span};
@@ -361,13 +362,4 @@ pub fn spell_number(number: u64) -> String {
 /// `one node`, `five nodes`, `25 nodes`.
 pub fn spell_count_with_noun(count: usize, noun: &str) -> String {
     [&*spell_number(count as u64), " ", noun, if count == 1 { "" } else { "s" }].concat()
-}
-
-/// Returns the text with its first letter in upper case.
-pub fn capitalize(text: &str) -> String {
-    let mut text = text.to_owned();
-    if let Some(first) = text.get_mut(..1) {
-        first.make_ascii_uppercase();
-    }
-    text
 }

@@ -139,7 +139,7 @@ fn render_footer(state: &LabState) -> Markup {
     }
 }
 
-/// Renders the container for *Details and settings*, which `app::components::details` fills. Only the text view is
+/// Renders the container for *Details and settings*, which `ui::components::details` fills. Only the text view is
 /// prerendered, for print and for readers without WASM.
 pub(super) fn render_details_placeholder(state: &LabState, draw: DrawPart, leaves_out: &str) -> Markup {
     let lab = state.lab();

@@ -3,6 +3,7 @@
 use maud::{Markup, PreEscaped, Render, html};
 use model::View;
 use model::view::{MessageShape, NodeView, Role, Status, StreamView};
+use model::words::pluralize;
 use model::words::{epoch_ring_label, join_with_and};
 use sim::{Initiator, ProcessId};
 
@@ -46,13 +47,13 @@ fn log_summary_text(node: &NodeView) -> String {
         _ if !node.keeps_log => String::new(),
         0 => " Empty log.".to_owned(),
         entries => {
-            format!(" {}, {} known committed.", pluralize(entries, "log entry", "log entries"), node.log.commit_index)
+            format!(
+                " {}, {} known committed.",
+                pluralize(entries as u64, "log entry", "log entries"),
+                node.log.commit_index
+            )
         }
     }
-}
-
-fn pluralize(n: usize, one: &str, many: &str) -> String {
-    if n == 1 { format!("1 {one}") } else { format!("{n} {many}") }
 }
 
 /// Spells out a small number to start a sentence.
@@ -72,10 +73,16 @@ fn member_names(names: &[String], ids: &[ProcessId]) -> String {
 
 /// Returns the stage's accessible name: node count, time and leaders.
 pub(crate) fn stage_accessible_name(view: &View) -> String {
-    [&pluralize(visible_servers(view).len(), "node", "nodes"), " at ", &view.moment(view.at), ". ", &leaders_text(view)]
-        .concat()
-        .trim_end()
-        .to_owned()
+    [
+        &pluralize(visible_servers(view).len() as u64, "node", "nodes"),
+        " at ",
+        &view.moment(view.at),
+        ". ",
+        &leaders_text(view),
+    ]
+    .concat()
+    .trim_end()
+    .to_owned()
 }
 
 fn leading_nodes(view: &View) -> impl Iterator<Item = &NodeView> {
@@ -114,7 +121,7 @@ pub(crate) fn describe_view(view: &View) -> Vec<String> {
     let there = format!(
         "At {} there are {}: {who}. {}",
         view.moment(view.at),
-        pluralize(all.len(), "node", "nodes"),
+        pluralize(all.len() as u64, "node", "nodes"),
         leaders_text(view)
     );
     let mut said = vec![there.trim_end().to_owned()];
@@ -125,7 +132,7 @@ pub(crate) fn describe_view(view: &View) -> Vec<String> {
             "At {} ms {by} {}. {} in one direction each are still severed.",
             whole_ms(c.since),
             sides.join(" from "),
-            pluralize(c.links.len(), "link", "links")
+            pluralize(c.links.len() as u64, "link", "links")
         ));
     }
     let parts = connected_components(view);
@@ -181,7 +188,7 @@ fn messages_in_flight_text(view: &View) -> String {
     }
     let one = |(kind, n): &(&str, usize)| if *n == 1 { (*kind).to_owned() } else { format!("{kind} ({n})") };
     let each: Vec<String> = kinds.iter().map(one).collect();
-    format!("{} on the way: {}.", pluralize(view.messages.len(), "message", "messages"), join_with_and(&each))
+    format!("{} on the way: {}.", pluralize(view.messages.len() as u64, "message", "messages"), join_with_and(&each))
 }
 
 /// Formats an event with its time, for a screen reader's log.

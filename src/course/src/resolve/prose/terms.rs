@@ -1,5 +1,6 @@
 //! Glossary terms in prose: `[quorum](term:quorum)` becomes a button that shows the definition.
 
+use model::words::capitalize;
 use pulldown_cmark::{Event, TagEnd};
 
 use crate::parse::markdown::Token;
@@ -52,12 +53,4 @@ pub(super) fn leading_punctuation<'a>(following: &'a [Token<'_>]) -> &'a str {
 
 fn is_known_spelling(term: &Term, spelling: &str) -> bool {
     term.aliases.iter().chain([&term.term]).any(|form| spelling == form || spelling == capitalize(form))
-}
-
-fn capitalize(text: &str) -> String {
-    let mut chars = text.chars();
-    match chars.next() {
-        Some(first) => first.to_uppercase().chain(chars).collect(),
-        None => String::new(),
-    }
 }

@@ -4,10 +4,11 @@ mod lesson_icons;
 
 use course::{Entry, Lesson, Part};
 use maud::{Markup, PreEscaped, html};
+use model::words::count_with_noun;
 
 use crate::components::context::Context;
 use crate::components::document::{self, PageMeta};
-use crate::components::format::{pluralise, roman_numeral};
+use crate::components::format::roman_numeral;
 use crate::components::icons::icon;
 use crate::components::{navigation, progress};
 use crate::{outline, paths};
@@ -28,8 +29,8 @@ pub(super) fn render(context: &Context) -> String {
             header {
                 h1 { "Contents" }
                 p.deck {
-                    (pluralise(course.lessons().count(), "lesson")) ", about "
-                    (pluralise(minutes.div_ceil(60) as usize, "hour")) " in all"
+                    (count_with_noun(course.lessons().count() as u64, "lesson")) ", about "
+                    (count_with_noun(minutes.div_ceil(60).into(), "hour")) " in all"
                     @if unwritten_count > 0 { "; " (unwritten_count) " more to come" }
                     ". In " a href=(context.links.to(paths::PLAYGROUND)) { "the playground" }
                     " you can build and break a cluster of your own."

@@ -3,10 +3,11 @@
 use course::routes::{Route, Stop, Symptom, Target};
 use course::{Course, Part};
 use maud::{Markup, html};
+use model::words::{capitalize, count_with_noun};
 
 use super::route_chart;
 use crate::components::context::Context;
-use crate::components::format::{capitalise, format_minutes, number_word, pluralise, roman_numeral};
+use crate::components::format::{format_minutes, number_word, roman_numeral};
 use crate::components::route_links;
 use crate::components::text::inline_markup;
 
@@ -59,7 +60,7 @@ pub(super) fn routes(context: &Context) -> Markup {
     html! {
         @if !routes.is_empty() {
             section.home-section id="ways-in" aria-labelledby="ways-in-title" {
-                h2 id="ways-in-title" { (capitalise(&number_word(routes.len() + 1))) " ways in" }
+                h2 id="ways-in-title" { (capitalize(&number_word(routes.len() + 1))) " ways in" }
                 div.ways-in { @for route in routes { (route_card(context, route)) } (whole_course_card(context)) }
             }
         }
@@ -99,7 +100,7 @@ fn default_blurb(route: &Route) -> String {
     let stop_count = route.stops.len();
     let noun = if route.stops.iter().all(|stop| stop.target.section.is_none()) { "lesson" } else { "stop" };
     let time = route.minutes().map(|minutes| format!(", {}", format_minutes(minutes))).unwrap_or_default();
-    format!("{} {noun}{}{time}.", capitalise(&number_word(stop_count)), if stop_count == 1 { "" } else { "s" })
+    format!("{} {noun}{}{time}.", capitalize(&number_word(stop_count)), if stop_count == 1 { "" } else { "s" })
 }
 
 fn whole_course_card(context: &Context) -> Markup {
@@ -122,7 +123,7 @@ fn whole_course_card(context: &Context) -> Markup {
             a.btn.is-main href=(context.links.to(&first.path())) { "Begin with lesson " (first.meta.number) }
         }
     };
-    let blurb = format!("{}, {time}.", pluralise(course.lessons().count(), "lesson"));
+    let blurb = format!("{}, {time}.", count_with_noun(course.lessons().count() as u64, "lesson"));
     card("all-parts", "The whole course", &blurb, &route_chart::for_whole_course(course), &parts)
 }
 
@@ -168,7 +169,7 @@ pub(super) fn symptoms(context: &Context) -> Markup {
                 ul.symptoms { (items(first)) }
                 @if !rest.is_empty() {
                     (disclosure("more-symptoms", &html! {
-                        (capitalise(&number_word(rest.len()))) " more symptom" @if rest.len() > 1 { "s" }
+                        (capitalize(&number_word(rest.len()))) " more symptom" @if rest.len() > 1 { "s" }
                     }))
                     ul.symptoms id="more-symptoms" { (items(rest)) }
                 }

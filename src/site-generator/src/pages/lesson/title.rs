@@ -2,9 +2,10 @@
 
 use course::{Entry, Lesson, Practice};
 use maud::{Markup, html};
+use model::words::count_with_noun;
 
 use crate::components::context::Context;
-use crate::components::format::{pluralise, roman_numeral};
+use crate::components::format::roman_numeral;
 use crate::components::text::lesson_html;
 use crate::paths;
 
@@ -39,8 +40,8 @@ pub(super) fn render(context: &Context, lesson: &Lesson) -> Markup {
                     }
                     @if lab_count > 0 {
                         li {
-                            (pluralise(lab_count, "lab"))
-                            @if challenge_count > 0 { ", " (pluralise(challenge_count, "challenge")) }
+                            (count_with_noun(lab_count as u64, "lab"))
+                            @if challenge_count > 0 { ", " (count_with_noun(challenge_count as u64, "challenge")) }
                             span.no-script { ": drawings here, live where scripts run" }
                         }
                     }

@@ -3,9 +3,10 @@
 use labs::file_reader_report::{Bar, CheckedHistory, EncodedExercise, FileReport, LevelVerdict, Role, Verdict};
 use leptos::html::Div;
 use leptos::prelude::*;
+use model::words::capitalize;
 use viz::dom::page::{clone_template, find, focus_without_scrolling};
 use viz::panels::history::file_picture::{client_number, draw_file_history, truncate_with_ellipsis};
-use viz::playground::sentence::{capitalize, spell_number};
+use viz::playground::sentence::spell_number;
 use wasm_bindgen::JsCast;
 use wasm_bindgen::closure::Closure;
 use web_sys::{Element, Event, EventInit, ResizeObserver};

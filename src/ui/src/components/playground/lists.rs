@@ -6,6 +6,7 @@ use leptos::task::spawn_local;
 use model::dials;
 use model::scenario::{CLIENTS_MAX, NODES_MAX};
 use model::settings::{Dial, Setting};
+use model::words::capitalize;
 use model::words::with_commas;
 use registry::Scenario;
 use sim::Span;
@@ -89,7 +90,7 @@ fn Rates(scenario: Scenario, choose: Callback<u64>) -> impl IntoView {
         let is_current = scenario.clients.iter().all(|client| client.op_interval == interval);
         view! {
             <button class="list-row" type="button" value=per_second aria-pressed=aria_bool(is_current) on:click=move |_| choose.run(per_second)>
-                {sentence::capitalize(&sentence::describe_rate(interval))}
+                {capitalize(&sentence::describe_rate(interval))}
             </button>
         }
     });
@@ -120,7 +121,7 @@ fn Protocols(popover: Popover, current: &'static str) -> impl IntoView {
         view! {
             <button class="list-row" type="button" data-protocol=protocol.get_value() aria-pressed=aria_bool(is_current)
                 aria-busy=move || is_loading.get().then_some("true") on:click=choose>
-                <span>{sentence::capitalize(&attribute(&start, "title"))}</span><small>{start.text_content()}</small>
+                <span>{capitalize(&attribute(&start, "title"))}</span><small>{start.text_content()}</small>
             </button>
         }
     };

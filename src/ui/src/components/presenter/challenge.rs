@@ -2,12 +2,13 @@
 
 use leptos::prelude::*;
 use leptos::task::spawn_local;
+use model::words::pluralize;
 use viz::dom::events::number_attribute;
 use viz::dom::page::{attribute, find};
 use web_sys::Element;
 
+use super::Presenter;
 use super::client::{Desk, Pass, ProjectorCommand, Request};
-use super::{Presenter, pluralize};
 use crate::components::mounting;
 use crate::components::widgets::aria_bool;
 
@@ -37,7 +38,7 @@ impl Challenge {
 }
 
 fn fault_count_text(count: usize) -> String {
-    pluralize(count, "fault", "faults")
+    pluralize(count as u64, "fault", "faults")
 }
 
 fn passed_attempts(presenter: Presenter, challenge: &str) -> Vec<Pass> {

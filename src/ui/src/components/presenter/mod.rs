@@ -90,11 +90,6 @@ impl Presenter {
     }
 }
 
-/// Returns `1 fault`, `2 faults`.
-fn pluralize(count: usize, one: &str, many: &str) -> String {
-    format!("{count} {}", if count == 1 { one } else { many })
-}
-
 /// Mounts the desk, and makes the prerendered notes follow the room.
 pub(crate) fn mount(client: RoomClient) {
     let Some((page, desk)) = find_in_page("main").zip(find_in_page(".desk")) else { return };

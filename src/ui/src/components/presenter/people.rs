@@ -4,12 +4,13 @@ use core::iter::repeat_n;
 
 use leptos::prelude::*;
 use leptos::task::spawn_local;
+use model::words::pluralize;
 use viz::dom::events::closest;
 use web_sys::{Event, ScrollIntoViewOptions, ScrollLogicalPosition};
 
 use super::button::DeskButton;
 use super::client::{Connection, Desk, Request};
-use super::{Confirmation, Presenter, pluralize};
+use super::{Confirmation, Presenter};
 use crate::components::widgets::target_value;
 
 /// The most pages that get a ring.
@@ -21,14 +22,14 @@ pub(super) fn Attendance(presenter: Presenter) -> impl IntoView {
     let room = presenter.room;
     let who = move || {
         let [following, own, quiet] = room.read().server.here;
-        let own = (own > 0).then(|| format!(", {} on their own", pluralize(own, "is", "are")));
-        let quiet = (quiet > 0).then(|| format!(", {} gone quiet", pluralize(quiet, "has", "have")));
-        let following = pluralize(following, "follows", "follow");
+        let own = (own > 0).then(|| format!(", {} on their own", pluralize(own as u64, "is", "are")));
+        let quiet = (quiet > 0).then(|| format!(", {} gone quiet", pluralize(quiet as u64, "has", "have")));
+        let following = pluralize(following as u64, "follows", "follow");
         format!(" {following} you{}{}.", own.unwrap_or_default(), quiet.unwrap_or_default())
     };
     view! {
         <p class="desk-attendance" hidden=move || !room.read().has_room()>
-            <strong data-here>{move || format!("{} here.", pluralize(room.read().participant_count(), "is", "are"))}</strong>
+            <strong data-here>{move || format!("{} here.", pluralize(room.read().participant_count() as u64, "is", "are"))}</strong>
             <span data-who hidden=move || room.read().participant_count() == 0>{who}</span>
         </p>
     }

@@ -5,8 +5,8 @@ use core::time::Duration;
 use leptos::ev;
 use leptos::prelude::*;
 use model::view::sequence::Warning;
+use model::words::capitalize;
 use viz::dom::page::{field_value, find_in_page};
-use viz::playground::sentence::capitalize;
 use wasm_bindgen::{JsCast, JsValue};
 use web_sys::{Element, Event, HtmlInputElement};
 

@@ -3,8 +3,8 @@
 use labs::attack::{FaultGroup, RUN_COUNTS};
 use leptos::prelude::*;
 use leptos::task::spawn_local;
+use model::words::capitalize;
 use model::words::{join_with_and, with_commas};
-use viz::playground::sentence::capitalize;
 
 use super::workbench::{Cursor, Origin, Pane, Replay, Workbench};
 use crate::components::attack::{ShrinkRows, inline_code_view};

@@ -93,7 +93,7 @@ fn handle_key(handle: &LabHandle, e: &KeyboardEvent, key: &str) -> bool {
     true
 }
 
-/// Returns the command of a key. `app::components::details::keyboard` lists them for readers.
+/// Returns the command of a key. `ui::components::details::keyboard` lists them for readers.
 fn command_for_key(state: &LabState, key: &str, with_ctrl: bool) -> Option<Command> {
     use {CoreCommand as Core, DetailsCommand as Details, ToolCommand as Tool};
 

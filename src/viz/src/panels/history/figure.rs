@@ -53,7 +53,7 @@ pub fn render_history_figure(exercise: &HistoryExercise, question: Option<&str>)
     figure.into_string()
 }
 
-/// The disabled form, which holds the place of the one in `app::components::history_editor` so that the page doesn't shift.
+/// The disabled form, which holds the place of the one in `ui::components::history_editor` so that the page doesn't shift.
 fn render_form_placeholder(exercise: &HistoryExercise) -> Markup {
     let id = &exercise.id;
     html! {

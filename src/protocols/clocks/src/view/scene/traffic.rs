@@ -41,7 +41,7 @@ pub(super) fn gather(
                 ));
             }
             EventKind::Dropped { id, reason: DropReason::Injected(_), .. } | EventKind::Delayed { id, .. } => {
-                notable.push(*id)
+                notable.push(*id);
             }
             EventKind::Noted(Note::VersionsReconciled(_)) => notable.extend(delivery().map(|it| it.id)),
             EventKind::Noted(note @ (Note::StampTooFarAhead { .. } | Note::WaitingForWallClock { .. })) => {
