@@ -75,6 +75,7 @@ pub struct View {
     /// One row for each pair of linked processes, `a < b`.
     pub links: Vec<LinkView>,
     /// The links of hidden servers, which `links` leaves out.
+    #[serde(skip)]
     pub hidden_links: Vec<LinkView>,
     /// The messages in flight. Empty while they are shown as [`View::message_streams`].
     pub messages: Vec<MessageView>,

@@ -15,7 +15,7 @@ use crate::past::PastEvents;
 type DescribeEvent<P> = for<'a> fn(&Names, &PastEvents<'_, P>, &Event<P>, &dyn Fn(OpId) -> Option<&'a Op>) -> String;
 
 #[cfg(split)]
-type DescribeRefusal = fn(&Names, &Refused) -> String;
+type DescribeRefusal = fn(&Names, &ActionError) -> String;
 
 /// The functions that describe a protocol's events and violations.
 #[cfg(split)]

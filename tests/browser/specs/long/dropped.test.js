@@ -132,7 +132,7 @@ describe('files on the playground', () => {
     await choose(page, file('beyond.gz', gzipSync(stale.padEnd(64 * MIB + 1))));
     assert.match((await pageSays(page, 'beyond.gz'))['too-long'], /more than 64 MiB/);
     await choose(page, file('beyond.toml', scenario.padEnd(MIB + 1)));
-    assert.match((await pageSays(page, 'beyond.toml')).problem, /more than 1 MiB; `cutset run` can/);
+    assert.match((await pageSays(page, 'beyond.toml')).problem, /more than 1 MiB; use `cutset run` instead/);
     await choose(page, file('at.toml', scenario.padEnd(MIB)));
     await page.locator('[data-playground]').getByText('Opened at.toml.').first().waitFor();
   });

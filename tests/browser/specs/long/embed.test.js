@@ -166,7 +166,7 @@ describe('frames', () => {
     t.after(() => rmSync(next, { recursive: true }));
     mkdirSync(`${next}/embed/${Number(edition) + 1}`, { recursive: true });
     writeFileSync(`${next}/index.html`, '<!doctype html><title>The next edition</title>');
-    await run('cargo', ['run', '--quiet', '--locked', '--package', 'pack', '--', '--keep', dist, next], { cwd: fromRoot('') });
+    await run('cargo', ['run', '--quiet', '--locked', '--package', 'release-zip', '--', '--keep', dist, next], { cwd: fromRoot('') });
     const later = await serve('/', next);
     t.after(later.close);
 
