@@ -2,6 +2,7 @@
 
 use std::collections::BTreeMap;
 
+use crate::problem::Problem;
 use crate::resolve::catalog::Catalog;
 use crate::resolve::index::CourseIndex;
 use crate::resolve::links::PageLinks;
@@ -25,6 +26,7 @@ struct CachedLesson {
     text: String,
     lesson: Lesson,
     links: PageLinks,
+    warnings: Vec<Problem>,
 }
 
 impl ReadCache {
@@ -38,14 +40,17 @@ impl ReadCache {
         }
     }
 
-    /// Returns a file's lesson, unless its text has changed.
-    pub(crate) fn get(&self, content: Snippet<'_>) -> Option<(Lesson, PageLinks)> {
+    /// Returns a file's lesson and reports its warnings again, unless its text has changed.
+    pub(crate) fn reuse(&self, content: Snippet<'_>) -> Option<(Lesson, PageLinks)> {
         let cached = self.lessons.get(content.location.file).filter(|cached| cached.text == content.text)?;
+        for warning in &cached.warnings {
+            content.location.with_line(warning.line).warn(warning.kind.clone());
+        }
         Some((cached.lesson.clone(), cached.links.clone()))
     }
 
-    pub(crate) fn insert(&mut self, content: Snippet<'_>, lesson: Lesson, links: PageLinks) {
-        let cached = CachedLesson { text: content.text.to_owned(), lesson, links };
+    pub(crate) fn insert(&mut self, content: Snippet<'_>, lesson: Lesson, links: PageLinks, warnings: Vec<Problem>) {
+        let cached = CachedLesson { text: content.text.to_owned(), lesson, links, warnings };
         self.lessons.insert(content.location.file.to_owned(), cached);
     }
 }

@@ -56,7 +56,7 @@ fn read_course(folder: &Folder<'_>, cache: &mut ReadCache) -> Option<Course> {
     let workshops = reader.read_workshops(&lessons);
     let routes = reader.read_routes(&lessons).unwrap_or_default();
     let symptoms = reader.read_symptoms(&lessons);
-    let repairs = reader.read_repairs(&lessons);
+    let repairs = reader.read_repairs();
     let redirects = resolve::redirects::resolve(&manifest, &reader.index);
 
     checks::links::check(&reader.links, folder.diagnostics);
@@ -78,7 +78,6 @@ fn read_course(folder: &Folder<'_>, cache: &mut ReadCache) -> Option<Course> {
     };
     course.glossary = resolve::glossary::terms_to_publish(&course, &catalog, &reader.index, &local_terms);
     resolve::links::record_linked_moments(&reader.links, &mut course);
-    checks::markup::check(&course, folder.diagnostics);
     course.warnings = folder.diagnostics.take_warnings();
     Some(course)
 }
@@ -97,7 +96,7 @@ impl Reader<'_> {
     fn read_lesson(&mut self, listed: &ListedLesson) -> Option<Lesson> {
         let file = self.folder.load(listed.file.as_ref()?)?;
         let content = file.content();
-        if let Some((lesson, links)) = self.cache.get(content) {
+        if let Some((lesson, links)) = self.cache.reuse(content) {
             self.links.push(links);
             return Some(lesson);
         }
@@ -111,7 +110,7 @@ impl Reader<'_> {
         let lesson =
             Lesson { id: listed.id.clone(), part: listed.part.clone(), meta: resolved.meta?, page: resolved.page };
         if checkpoint.is_clean() {
-            self.cache.insert(content, lesson.clone(), resolved.links);
+            self.cache.insert(content, lesson.clone(), resolved.links, checkpoint.new_warnings());
         }
         Some(lesson)
     }
@@ -124,6 +123,7 @@ impl Reader<'_> {
         let file = self.folder.load(&path)?;
         let document = parse::document::parse(file.content())?;
         let (home, links) = resolve::home::resolve(&document, &self.index, &mut self.cache.values);
+        checks::unsupported_blocks::check_home(&document.body);
         self.links.push(links);
         if path.is_stock() { Some(resolve::home::adapt_stock(home?, &self.manifest.spec)) } else { home }
     }
@@ -141,6 +141,7 @@ impl Reader<'_> {
         }
         let (workshops, links) =
             resolve::workshops::resolve(&document, tracks, lessons, &self.index, &mut self.cache.values);
+        checks::unsupported_blocks::check_workshops(&document.body);
         self.links.push(links);
         workshops
     }
@@ -186,13 +187,16 @@ impl Reader<'_> {
         symptoms
     }
 
-    fn read_repairs(&self, lessons: &[&Lesson]) -> Vec<Repair> {
+    fn read_repairs(&self) -> Vec<Repair> {
         let read_repair = |(id, path): (String, FilePath)| {
             let file = self.folder.load(&path)?;
             let parsed = parse::repair::parse(file.content())?;
             resolve::repair::resolve(&id, &parsed)
         };
-        resolve::repair::find_files(self.manifest, lessons, self.folder).into_iter().filter_map(read_repair).collect()
+        resolve::repair::find_files(self.manifest, &self.links, self.folder)
+            .into_iter()
+            .filter_map(read_repair)
+            .collect()
     }
 
     /// Finds a stock file, if the course inherits those.

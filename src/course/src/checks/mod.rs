@@ -2,6 +2,6 @@
 
 pub(crate) mod lesson;
 pub(crate) mod links;
-pub(crate) mod markup;
 pub(crate) mod teaching;
 pub(crate) mod unlisted_files;
+pub(crate) mod unsupported_blocks;

@@ -26,6 +26,15 @@ pub(crate) struct Body<'a> {
     pub(crate) footnotes: BTreeMap<String, Footnote<'a>>,
 }
 
+impl<'a> Body<'a> {
+    pub(crate) fn fenced_blocks(&self) -> impl Iterator<Item = &FencedBlock<'a>> {
+        self.nodes.iter().filter_map(|node| match node {
+            Node::Fenced(block) => Some(block.as_ref()),
+            Node::Prose(_) => None,
+        })
+    }
+}
+
 /// A top-level element of a page.
 pub(crate) enum Node<'a> {
     /// A paragraph, heading, list, table, quote or ordinary code block. Never empty.

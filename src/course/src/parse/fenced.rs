@@ -13,8 +13,8 @@ use super::spec::worksheet::WorksheetSpec;
 use super::toml_text;
 use crate::snippet::Snippet;
 
-/// The word after the opening fence, which is the variant's name in lower case.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, strum::EnumString, strum::VariantNames)]
+/// The word after the opening fence, which is the variant's name in kebab-case.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, strum::Display, strum::EnumString, strum::VariantNames)]
 #[strum(serialize_all = "kebab-case")]
 pub(crate) enum BlockKind {
     Lab,

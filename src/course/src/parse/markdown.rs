@@ -4,6 +4,7 @@ use core::ops::Range;
 
 use pulldown_cmark::{Event, Options, Parser, Tag, TagEnd};
 
+use super::control::is_control;
 use crate::problem::Location;
 use crate::snippet::Snippet;
 
@@ -21,6 +22,12 @@ impl<'a> Token<'a> {
     /// Returns the Markdown source from the start of this token onwards.
     pub(crate) fn remaining_source(&self) -> &'a str {
         &self.source[self.range.start..]
+    }
+
+    /// Returns whether this is the `]` of a control that Markdown took for text. That happens if the address has spaces
+    /// but no `<` and `>` around it.
+    pub(crate) fn is_malformed_control(&self) -> bool {
+        matches!(self.event, Event::Text(_)) && self.remaining_source().strip_prefix("](").is_some_and(is_control)
     }
 
     /// Returns whether this is text whose leading `{` was written as `\{` or as an HTML entity.

@@ -7,6 +7,7 @@ use pulldown_cmark::{CodeBlockKind, Event, HeadingLevel, Tag};
 
 use super::control::is_control;
 use super::document::{Body, Node};
+use super::fenced::{BlockKind, FencedBlock};
 use super::markdown::{Token, take_content};
 use crate::snippet::Snippet;
 use crate::types::{Incident, UnsourcedNumber};
@@ -52,14 +53,23 @@ fn known_values(front_matter: &str, body: &Body<'_>) -> Vec<f64> {
     for node in &body.nodes {
         match node {
             Node::Prose(tokens) => known.extend(values_in_controls(tokens)),
-            Node::Fenced(block) => {
-                let table = block.toml.text.parse().unwrap_or_default();
-                known.extend(values_in_toml(&toml::Value::Table(table)));
-            }
+            Node::Fenced(block) => known.extend(values_in_block(block)),
         }
     }
     known.extend(body.footnotes.values().flat_map(|footnote| values_in_controls(&footnote.tokens)));
     known
+}
+
+/// Returns the values with which a block can back a number in the prose.
+fn values_in_block(block: &FencedBlock<'_>) -> Vec<f64> {
+    let table = toml::Value::Table(block.toml.text.parse().unwrap_or_default());
+    match block.kind {
+        // The first three are replayed, and a `real` block cites manuals.
+        BlockKind::Lab | BlockKind::History | BlockKind::Predict | BlockKind::Real => values_in_toml(&table),
+        // `show` names the moments and settings that a presenter demonstrates in a lab.
+        BlockKind::Notes => table.get("show").map(values_in_toml).unwrap_or_default(),
+        BlockKind::Recall | BlockKind::Worksheet => Vec::new(),
+    }
 }
 
 fn values_in(text: &str) -> Vec<f64> {
@@ -244,6 +254,18 @@ mod tests {
         check("At 1.5 s, or 1500 ms, 2,000 come, and then 100.", &[]);
         check("At 1.6 s.", &[]);
         check("At 2,001 s.", &[(10, "2,001")]);
+    }
+
+    #[test]
+    fn speaker_notes_back_a_number_only_in_show() {
+        let notes = "```notes\nminutes = 21\nask = '22'\nshow = '23'\nwarn = '24'\n```";
+        check(&format!("21, 22, 23, 24\n\n{notes}"), &[(10, "21"), (10, "22"), (10, "24")]);
+    }
+
+    #[test]
+    fn a_real_system_backs_a_number_but_a_worksheet_does_not() {
+        check("43\n\n```real\n[[system]]\ndefault = '43'\n```", &[]);
+        check("43\n\n```worksheet\n[[decision]]\ntopic = '43'\n```", &[(10, "43")]);
     }
 
     #[test]

@@ -64,6 +64,8 @@ impl Diagnostics {
     pub(crate) fn take_warnings(&self) -> Vec<Problem> {
         let mut warnings = self.warnings.take();
         sort_by_location(&mut warnings);
+        // A line with several HTML tags, for example, needs only one warning.
+        warnings.dedup();
         warnings
     }
 
@@ -111,7 +113,11 @@ impl<'a> Location<'a> {
     }
 
     pub(crate) fn checkpoint(self) -> Checkpoint<'a> {
-        Checkpoint { diagnostics: self.diagnostics, error_count: self.diagnostics.error_count() }
+        Checkpoint {
+            diagnostics: self.diagnostics,
+            error_count: self.diagnostics.error_count(),
+            warning_count: self.diagnostics.warnings.borrow().len(),
+        }
     }
 
     fn problem(self, kind: ProblemKind) -> Problem {
@@ -123,11 +129,17 @@ impl<'a> Location<'a> {
 pub(crate) struct Checkpoint<'a> {
     diagnostics: &'a Diagnostics,
     error_count: usize,
+    warning_count: usize,
 }
 
 impl Checkpoint<'_> {
     /// Returns whether no error has been reported since the checkpoint was taken.
     pub(crate) fn is_clean(&self) -> bool {
         self.diagnostics.error_count() == self.error_count
+    }
+
+    /// Returns the warnings reported since the checkpoint was taken.
+    pub(crate) fn new_warnings(&self) -> Vec<Problem> {
+        self.diagnostics.warnings.borrow()[self.warning_count..].to_vec()
     }
 }

@@ -88,15 +88,17 @@ impl ProblemKind {
             Self::UnknownKey { key, table: None, .. } => format!("unknown key `{key}`"),
             Self::UnknownKey { key, table: Some(table), .. } => format!("unknown key `{key}` in {table}"),
             Self::MissingKey { key, table: None } => format!("`{key}` is missing"),
-            Self::MissingKey { key, table: Some(table) } => format!("`{key}` is missing in {table}"),
+            Self::MissingKey { key, table: Some(table) } => format!("`{key}` is missing from {table}"),
             Self::UnknownName { namespace, name, .. } => namespace.describe_unknown(name),
-            Self::InvalidId { id } => format!("`{id}` can't be an id"),
+            Self::InvalidId { id } => format!("`{id}` is not a valid id"),
             Self::DuplicateId { id, first_line } => format!("the id `{id}` is already taken on line {first_line}"),
             Self::UnwrittenLesson { id } => format!("the lesson `{id}` isn't written yet"),
             Self::AfterEnd { subject, at, until } => format!("{subject} is at {at}, after the run's end at {until}"),
             Self::InOverrides(kind) => format!("these settings make the lab invalid: {}", kind.message()),
             Self::LiteralMarkup(Markup::Html) => "HTML is shown as text".to_owned(),
-            Self::LiteralMarkup(Markup::Control) => "this control is shown as text".to_owned(),
+            Self::LiteralMarkup(Markup::Control | Markup::ControlInString) => {
+                "this control is shown as text".to_owned()
+            }
             Self::MissingPrerequisite { lesson, prerequisite } => {
                 format!("`{lesson}` builds on `{prerequisite}`, which the track has not taught")
             }
@@ -113,14 +115,19 @@ impl ProblemKind {
             Self::MissingKey { key, .. } => format!("add `{key} = …`"),
             Self::InvalidId { .. } => "use lower-case words joined by hyphens".to_owned(),
             Self::DuplicateId { .. } => "choose another".to_owned(),
-            Self::UnwrittenLesson { .. } => "refer to a written one".to_owned(),
+            Self::UnwrittenLesson { .. } => "write it, or refer to another lesson".to_owned(),
             Self::AfterEnd { .. } => "choose an earlier time or raise `until`".to_owned(),
             Self::InOverrides(kind) => kind.help(),
             Self::LiteralMarkup(Markup::Html) => "write it in Markdown, or put it in backticks".to_owned(),
             Self::LiteralMarkup(Markup::Control) => {
                 "put its address in angle brackets: [words](<play:lab 0s>)".to_owned()
             }
-            Self::MissingPrerequisite { .. } => "put that one before it, or add it to `known`".to_owned(),
+            Self::LiteralMarkup(Markup::ControlInString) => {
+                "move it to the lesson's text, with its address in angle brackets".to_owned()
+            }
+            Self::MissingPrerequisite { prerequisite, .. } => {
+                format!("put `{prerequisite}` earlier in the track, or add it to `known`")
+            }
             Self::Invalid { help, .. } | Self::Advice { help, .. } => help.clone(),
         }
     }
@@ -141,6 +148,8 @@ pub enum Markup {
     Html,
     /// A control whose address has spaces but no angle brackets.
     Control,
+    /// Like `Control`, but in a TOML string, where angle brackets alone wouldn't make it work.
+    ControlInString,
 }
 
 /// The kind of thing that a name refers to.

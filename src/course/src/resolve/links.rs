@@ -20,6 +20,8 @@ pub(crate) struct PageLinks {
     pub(crate) file: String,
     pub(crate) anchors: BTreeMap<String, Anchor>,
     pub(crate) outgoing: Vec<AnchorLink>,
+    /// The targets of `site:` links, relative to the site's root.
+    pub(crate) site_paths: Vec<String>,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -75,7 +77,14 @@ pub(crate) struct Linker<'a> {
 
 impl<'a> Linker<'a> {
     pub(crate) fn new(id: PageId, file: &str, index: &'a CourseIndex) -> Self {
-        Self { index, links: PageLinks { id, file: file.to_owned(), anchors: BTreeMap::new(), outgoing: Vec::new() } }
+        let links = PageLinks {
+            id,
+            file: file.to_owned(),
+            anchors: BTreeMap::new(),
+            outgoing: Vec::new(),
+            site_paths: Vec::new(),
+        };
+        Self { index, links }
     }
 
     /// Returns the page's number, if it is a lesson.
@@ -109,6 +118,7 @@ impl<'a> Linker<'a> {
         } else if let Some(target) = text.strip_prefix("lesson:") {
             self.resolve_lesson(address.with_text(target))
         } else if let Some(path) = text.strip_prefix("site:") {
+            self.links.site_paths.push(path.to_owned());
             // The site generator checks these, once all of its pages exist.
             Some(relative_url(self.page_path(), path))
         } else if let Some(id) = text.rsplit('/').next().and_then(|name| name.strip_suffix(".md")) {

@@ -3,7 +3,7 @@
 use pulldown_cmark::{Event, Tag, TagEnd};
 
 use crate::parse::markdown::{Token, tokenize};
-use crate::problem::Location;
+use crate::problem::{Location, Markup, ProblemKind};
 use crate::snippet::Snippet;
 
 /// Applies smart punctuation, and keeps `` `code` `` and `*A*` as they are. Reports other markup and `{{values}}`.
@@ -47,8 +47,15 @@ fn opens_value(token: &Token<'_>) -> bool {
 fn render(tokens: &[Token<'_>], location: Location<'_>) -> String {
     let mut output = String::new();
     for token in tokens {
+        if token.is_malformed_control() {
+            token.location.warn(ProblemKind::LiteralMarkup(Markup::ControlInString));
+        }
         match &token.event {
-            Event::Text(text) | Event::Html(text) | Event::InlineHtml(text) => output.push_str(text),
+            Event::Text(text) => output.push_str(text),
+            Event::Html(html) | Event::InlineHtml(html) => {
+                token.location.warn(ProblemKind::LiteralMarkup(Markup::Html));
+                output.push_str(html);
+            }
             Event::Code(code) => output.push_str(&format!("`{code}`")),
             Event::Start(Tag::Emphasis) | Event::End(TagEnd::Emphasis) => output.push('*'),
             Event::SoftBreak | Event::HardBreak => output.push(' '),

@@ -11,6 +11,7 @@ use sim::{Initiator, Network, Time};
 
 use super::lab::actions::resolve_script;
 use super::lab::scope::LabScope;
+use super::links::{PageId, PageLinks};
 use super::plain_text::plain_text;
 use super::stock;
 use crate::load::{FilePath, Folder};
@@ -22,18 +23,18 @@ use crate::parse::spec::repair::RepairSpec;
 use crate::parse::toml_text::Parsed;
 use crate::problem::{Namespace, Suggestion};
 use crate::snippet::Snippet;
-use crate::types::{Block, Lesson, Repair};
+use crate::types::Repair;
 
 const TRAPS_MAX: usize = 12;
 const DEFAULT_FAULTS: [FaultGroup; 4] =
     [FaultGroup::Crashes, FaultGroup::Cuts, FaultGroup::Pauses, FaultGroup::Messages];
 
 /// Returns the id and the file of each listed repair. Without a list, a course gets the stock repairs if it links to them.
-pub(crate) fn find_files(manifest: &Manifest<'_>, lessons: &[&Lesson], folder: &Folder<'_>) -> Vec<(String, FilePath)> {
+pub(crate) fn find_files(manifest: &Manifest<'_>, pages: &[PageLinks], folder: &Folder<'_>) -> Vec<(String, FilePath)> {
     let stock_ids = stock::list_repair_ids(folder.stock);
     let ids: Vec<Snippet<'_>> = match &manifest.spec.repairs {
         Some(listed) => listed.iter().map(|id| manifest.toml.field(id)).collect(),
-        None if links_to_repairs(lessons) => stock_ids.iter().map(|id| manifest.toml.with_text(id)).collect(),
+        None if any_lesson_links_to_repairs(pages) => stock_ids.iter().map(|id| manifest.toml.with_text(id)).collect(),
         None => Vec::new(),
     };
 
@@ -56,9 +57,9 @@ pub(crate) fn find_files(manifest: &Manifest<'_>, lessons: &[&Lesson], folder: &
     files
 }
 
-fn links_to_repairs(lessons: &[&Lesson]) -> bool {
-    let mut blocks = lessons.iter().flat_map(|lesson| &lesson.page.body);
-    blocks.any(|block| matches!(block, Block::Html(html) if html.contains("href=\"../../repairs/")))
+fn any_lesson_links_to_repairs(pages: &[PageLinks]) -> bool {
+    let lessons = pages.iter().filter(|page| matches!(page.id, PageId::Lesson(_)));
+    lessons.flat_map(|lesson| &lesson.site_paths).any(|path| path.starts_with("repairs/"))
 }
 
 pub(crate) fn resolve(id: &str, Parsed { toml, spec }: &Parsed<'_, RepairSpec>) -> Option<Repair> {

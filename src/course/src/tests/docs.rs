@@ -10,12 +10,12 @@ use serde::de::DeserializeOwned;
 use strum::VariantNames as _;
 
 use super::fixture;
-use super::vocabulary::{common_names, keys, missing_from, setting_names, variants};
+use super::vocabulary::{common_names, missing_from, route_keys, setting_names, symptom_keys, variants};
 use crate::parse::fenced::BlockKind;
 use crate::parse::spec::action::ActionSpec;
 use crate::parse::spec::course::CourseSpec;
 use crate::parse::spec::front_matter::{LessonSpec, WorkshopsSpec};
-use crate::parse::spec::routes::{RouteSpec, RoutesSpec, StopSpec, SymptomSpec, SymptomsSpec};
+use crate::parse::spec::routes::{RoutesSpec, SymptomsSpec};
 use crate::problem::Diagnostics;
 use crate::resolve::index::CourseIndex;
 use crate::snippet::Snippet;
@@ -26,9 +26,7 @@ use crate::{parse, resolve};
 fn the_reference_mentions_every_key_and_value() {
     assert_mentions(&read_reference(), "the reference", &common_names());
     assert_mentions(&read_docs_page("claims"), "claims.md", &variants::<Predicate>());
-    let route_keys =
-        [keys::<RoutesSpec>(), keys::<RouteSpec>(), keys::<StopSpec>(), keys::<SymptomsSpec>(), keys::<SymptomSpec>()];
-    assert_mentions(&read_docs_page("courses"), "courses.md", &route_keys.concat());
+    assert_mentions(&read_docs_page("courses"), "courses.md", &[route_keys(), symptom_keys()].concat());
 }
 
 #[test]

@@ -7,27 +7,55 @@ use labs::toml_writer::{LabHeader, to_lab_toml};
 use model::chunks::AnyConfig as _;
 use registry::{ProtocolConfig, random};
 use sim::Time;
+use strum::VariantNames as _;
 
-use super::vocabulary::{common_names, keys, missing_from, setting_names, variants};
+use super::vocabulary::{
+    common_names, keys, missing_from, repair_keys, route_keys, setting_names, symptom_keys, variants,
+};
+use crate::parse::fenced::BlockKind;
 use crate::parse::spec::action::{ActionSpec, MessageSpec};
 use crate::parse::spec::lab::LinkSpec;
 use crate::types::Course;
 
+const RELEASED_DIR: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/released");
+
+fn read_released(file: &str) -> String {
+    std::fs::read_to_string(Path::new(RELEASED_DIR).join(file)).unwrap()
+}
+
 /// Fails if a released name is renamed or removed, and if a new one is missing from the released course.
 #[test]
 fn a_course_with_every_released_name_is_still_valid() {
-    let dir = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/released");
-    if let Err(problems) = Course::read(&dir) {
+    if let Err(problems) = Course::read(Path::new(RELEASED_DIR)) {
         panic!("{}", problems.iter().map(|problem| format!("{problem}\n")).collect::<String>());
     }
 
     let files = ["course.toml", "glossary.toml", "home.md", "workshops.md", "part/pages.md", "part/labs.md"];
-    let text = files.map(|file| std::fs::read_to_string(dir.join(file)).unwrap()).concat();
+    let text = files.map(read_released).concat();
     let mut names = common_names();
     names.extend(variants::<Predicate>());
     names.extend(ProtocolConfig::all().flat_map(|mut protocol| setting_names(protocol.settings().unwrap())));
     let missing = missing_from(&text, &names);
     assert!(missing.is_empty(), "add these to src/course/tests/released, and change nothing there: {missing:?}");
+}
+
+#[test]
+fn the_released_course_has_every_kind_of_block() {
+    let lesson = read_released("part/pages.md");
+    for kind in BlockKind::VARIANTS {
+        let fence = format!("```{kind}");
+        assert!(lesson.lines().any(|line| line == fence), "add a `{kind}` block to {RELEASED_DIR}/part/pages.md");
+    }
+}
+
+#[test]
+fn the_released_course_has_every_key_of_routes_symptoms_and_repairs() {
+    for (file, keys) in
+        [("routes.toml", route_keys()), ("symptoms.toml", symptom_keys()), ("repairs/own.toml", repair_keys())]
+    {
+        let missing = missing_from(&read_released(file), &keys);
+        assert!(missing.is_empty(), "add these to {RELEASED_DIR}/{file}: {missing:?}");
+    }
 }
 
 #[test]

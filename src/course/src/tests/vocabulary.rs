@@ -9,10 +9,10 @@ use model::settings::{FieldRef, Table, entries};
 use serde::de::DeserializeOwned;
 
 use crate::parse::spec::{
-    action, blocks, challenge, course, front_matter, glossary, history, lab, stake, units, worksheet,
+    action, blocks, challenge, course, front_matter, glossary, history, lab, repair, routes, stake, units, worksheet,
 };
 
-/// Returns all names except those of predicates, routes, symptoms and the protocols' settings.
+/// Returns all names except those of predicates, routes, symptoms, repairs and the protocols' settings.
 pub(super) fn common_names() -> Vec<String> {
     let names = [
         keys::<action::TimedActionSpec>(),
@@ -87,6 +87,18 @@ pub(super) fn common_names() -> Vec<String> {
     .concat();
     assert!(names.len() > 200, "too few names: has serde's wording changed?");
     names
+}
+
+pub(super) fn route_keys() -> Vec<String> {
+    [keys::<routes::RoutesSpec>(), keys::<routes::RouteSpec>(), keys::<routes::StopSpec>()].concat()
+}
+
+pub(super) fn symptom_keys() -> Vec<String> {
+    [keys::<routes::SymptomsSpec>(), keys::<routes::SymptomSpec>()].concat()
+}
+
+pub(super) fn repair_keys() -> Vec<String> {
+    [keys::<repair::RepairSpec>(), keys::<repair::TrapSpec>()].concat()
 }
 
 pub(super) fn keys<T: DeserializeOwned>() -> Vec<String> {

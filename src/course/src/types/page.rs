@@ -1,10 +1,7 @@
 //! The body of a lesson, the home page or the workshops page.
 
-use std::collections::BTreeMap;
-
 use super::blocks::{Block, HistoryBlock, Prediction, Recall, SpeakerNotes};
 use super::lab::{AttackClaim, LabBlock};
-use crate::problem::Markup;
 
 /// The reading speed that is assumed for technical prose.
 const WORDS_PER_MINUTE: usize = 150;
@@ -14,8 +11,6 @@ pub struct Page {
     /// The source file, as messages name it.
     pub file: String,
     pub origin: Origin,
-    /// Markup that ended up as visible text, by line.
-    pub literal_markup: BTreeMap<usize, Markup>,
     pub sections: Vec<Section>,
     pub body: Vec<Block>,
     /// Shown at the end of the page, wherever the author wrote them.

@@ -22,6 +22,7 @@ fn a_cached_read_follows_every_edit() {
     // Each edit: the file, the old and the new text, and whether the course is valid afterwards.
     for (file, old, new, is_valid) in [
         (lesson, "## Two labs", "## Two labs\n\nA [quorum](term:quorum) decides.", true),
+        (lesson, "A [quorum]", "A <br> [quorum]", true),
         ("glossary.toml", "Enough nodes.", "Enough machines.", true),
         (manifest, "title = \"Leaders\"", "title = \"Chiefs\"", false),
         (manifest, "title = \"Chiefs\"", "title = \"Leaders\"", true),

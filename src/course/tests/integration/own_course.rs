@@ -6,7 +6,7 @@ use std::sync::LazyLock;
 use course::problem::Markup;
 use course::{Block, Course, Origin, ProblemKind, Stock};
 
-use crate::common::read_with;
+use crate::common::{HOME, read_with};
 
 static STOCK: LazyLock<Stock> =
     LazyLock::new(|| Stock::read(&Path::new(env!("CARGO_MANIFEST_DIR")).join("../../content")));
@@ -85,7 +85,7 @@ fn a_track_can_declare_prerequisites_as_known() {
         let course = read(&format!("{manifest}lessons = ['slow-dead-or-lost']\nknown = [{known}]"), "").unwrap();
         course.warnings.iter().map(|warning| warning.kind.help()).collect::<Vec<_>>()
     };
-    assert_eq!(warnings(""), ["put that one before it, or add it to `known`"]);
+    assert_eq!(warnings(""), ["put `the-computer-you-didnt-know-existed` earlier in the track, or add it to `known`"]);
     assert_eq!(warnings("'the-computer-you-didnt-know-existed'"), [""; 0]);
 }
 
@@ -135,6 +135,49 @@ fn markup_that_ends_up_as_text_gets_a_warning() {
         warnings,
         [(4, ProblemKind::LiteralMarkup(Markup::Control)), (6, ProblemKind::LiteralMarkup(Markup::Html))]
     );
+}
+
+#[test]
+fn markup_in_a_blocks_string_gets_one_warning_per_line() {
+    for (text, markup) in [("A <b>word</b>", Markup::Html), ("[Play](play:l 0s)", Markup::ControlInString)] {
+        let notes = format!("```notes\nminutes = 1\nask = 'Why?'\nshow = '{text}'\n```\n");
+        let lab = LAB.replace("caption = 'C'", &format!("caption = '{text}'")) + "```\n";
+        for block in [notes, lab] {
+            let course = read_alone(&block).unwrap();
+            let warnings: Vec<_> = course.warnings.into_iter().map(|warning| (warning.line, warning.kind)).collect();
+            assert_eq!(warnings, [(7, ProblemKind::LiteralMarkup(markup))], "{block}");
+        }
+    }
+}
+
+#[test]
+fn a_block_that_its_page_does_not_show_gets_a_warning() {
+    let second_lab = LAB.replace("id = 'l'", "id = 'm'");
+    let home = format!("{HOME}{LAB}```\n{second_lab}```\n```notes\nminutes = 1\nask = 'Why?'\n```\n");
+    let workshops = format!("{HOME}## Tracks\n{LAB}```\n");
+    let files = [
+        ("course.toml", "title = 'T'\nlessons = ['ours']"),
+        ("lessons/ours.md", "+++\ntitle = 'Ours'\n+++\n"),
+        ("home.md", &home),
+        ("workshops.md", &workshops),
+    ];
+    let course = read_with(&STOCK, &files).unwrap();
+    let warnings: Vec<_> =
+        course.warnings.iter().map(|warning| format!("{}: {}", warning.line, warning.kind.message())).collect();
+    let expected = [
+        "7: the home page shows only its last lab",
+        "21: the home page doesn't show `notes` blocks",
+        "8: the workshops page doesn't show `lab` blocks",
+    ];
+    assert_eq!(warnings, expected);
+}
+
+#[test]
+fn a_link_in_prose_or_in_a_block_brings_in_the_stock_repairs() {
+    let has_repairs = |text| !read_alone(text).unwrap().repairs.is_empty();
+    assert!(has_repairs("[Repairs](site:repairs/)"));
+    assert!(has_repairs("```notes\nminutes = 1\nshow = '[Repairs](site:repairs/)'\n```"));
+    assert!(!has_repairs("[Glossary](site:glossary/)"));
 }
 
 #[test]

@@ -153,7 +153,7 @@ fn a_missing_key_is_named() {
     assert_error(
         "text = \"Two leaders\"\n",
         "",
-        "agreement/electing.md:44: `text` is missing in [[challenge.goals]]; add `text = …`",
+        "agreement/electing.md:44: `text` is missing from [[challenge.goals]]; add `text = …`",
     );
 }
 
@@ -261,7 +261,7 @@ fn invalid_network_settings_are_rejected() {
         "30: found integer `15`; write a length of time such as \"15ms\", a range such as \"10ms..20ms\", \
          or { usual = \"5ms\", most = \"500ms\" }",
     );
-    assert_network_error("latency = { usual = \"5ms\" }", "30: `most` is missing in latency; add `most = …`");
+    assert_network_error("latency = { usual = \"5ms\" }", "30: `most` is missing from latency; add `most = …`");
     assert_network_error(
         "latency = { usual = \"5ms\", most = \"1ms\" }",
         "30: this lab can't be run: network.latency: the range ends at 1 ms, before it begins at 5 ms; swap the two",
@@ -418,7 +418,7 @@ fn invalid_protocol_tables_are_rejected() {
         ("quorum", "quorum = 3", "l:9: found `3`; write a table"),
         ("quorum", "[quorum]\nsloppy = 1\nn = -1", "l:10: found integer `1`; write true or false\nl:11: "),
         ("quorum", "[[at]]\ntime = \"1s\"\ndo = { crash = \"Z\" }", "l:11: there is no node `Z` in this lab"),
-        ("app", "[[app.dependency]]\nused = \"at start\"", "l:9: `name` is missing in [[app.dependency]]"),
+        ("app", "[[app.dependency]]\nused = \"at start\"", "l:9: `name` is missing from [[app.dependency]]"),
         (
             "app",
             "[[app.dependency]]\nname = \"D\"\nused = \"often\"",
@@ -426,7 +426,7 @@ fn invalid_protocol_tables_are_rejected() {
         ),
         ("load", "[load.tier]", "l:9: found `[load.tier]`; write a list of tables"),
         ("load", &tier("service = { usual = \"1ms\" }"), "l:12: found `{ usual = \"1ms\" }`; write a length of time"),
-        ("load", &tier("cache = { keys = 5 }"), "l:12: `hit` is missing in cache"),
+        ("load", &tier("cache = { keys = 5 }"), "l:12: `hit` is missing from cache"),
         (
             "load",
             &tier("[load.client]\ncalls = { retries = 11 }"),
@@ -515,7 +515,7 @@ fn ids_must_be_well_formed_and_unique_on_a_page() {
     assert_error(
         "id = \"first\"",
         "id = \"First lab\"",
-        "agreement/electing.md:19: `First lab` can't be an id; use lower-case words joined by hyphens",
+        "agreement/electing.md:19: `First lab` is not a valid id; use lower-case words joined by hyphens",
     );
     assert_error(
         "Some prose.",
@@ -656,7 +656,7 @@ fn broken_links_are_rejected() {
     assert_error(
         "Some prose.",
         "See [it](lesson:copying).",
-        "agreement/electing.md:16: the lesson `copying` isn't written yet; refer to a written one",
+        "agreement/electing.md:16: the lesson `copying` isn't written yet; write it, or refer to another lesson",
     );
     assert_error(
         "Some prose.",
@@ -675,7 +675,7 @@ fn unsupported_markdown_is_rejected() {
     assert_error(
         "Some prose.",
         "## Next {#a\"onclick=x}",
-        "agreement/electing.md:16: `a\"onclick=x` can't be an id; use letters, digits and hyphens",
+        "agreement/electing.md:16: `a\"onclick=x` is not a valid id; use letters, digits and hyphens",
     );
     assert_error(
         "Some prose.",
@@ -792,9 +792,12 @@ fn a_redirect_must_lead_from_an_unused_path_to_a_written_lesson() {
             redirect("agreement/electing", "electing"),
             "22: lesson `electing` is still at `agreement/electing`; redirect only addresses that have no page",
         ),
-        (redirect("old", "copying"), "23: the lesson `copying` isn't written yet; refer to a written one"),
+        (
+            redirect("old", "copying"),
+            "23: the lesson `copying` isn't written yet; write it, or refer to another lesson",
+        ),
         (redirect("old", "electin"), "23: there is no lesson `electin`; did you mean `electing`?"),
-        (redirect("../old", "electing"), "22: `..` can't be an id; use lower-case words joined by hyphens"),
+        (redirect("../old", "electing"), "22: `..` is not a valid id; use lower-case words joined by hyphens"),
         (
             redirect("old", "electing") + &redirect("old/", "electing"),
             "25: `old` is already redirected; keep one of the two",

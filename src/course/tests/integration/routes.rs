@@ -47,7 +47,7 @@ fn a_target_has_the_number_title_and_minutes_of_its_lesson_or_section() {
 fn a_broken_link_is_reported_with_its_file_and_line() {
     for (to, expected) in [
         ("leader", "there is no lesson `leader`; did you mean `leaders`?"),
-        ("logs", "the lesson `logs` isn't written yet; refer to a written one"),
+        ("logs", "the lesson `logs` isn't written yet; write it, or refer to another lesson"),
         ("leaders#frist", "there is no section or lab `#frist` in lesson `leaders`; did you mean `first`?"),
         ("leaders#splat", "there is no section or lab `#splat` in lesson `leaders`; did you mean `split`?"),
     ] {
@@ -70,7 +70,7 @@ fn a_route_takes_as_long_as_its_stops() {
 fn a_route_needs_a_unique_id_and_distinct_stops() {
     let stop = r#"{ to = "leaders" }"#;
     for (routes, expected) in [
-        (route_toml("A b", stop), "routes.toml:2: `A b` can't be an id"),
+        (route_toml("A b", stop), "routes.toml:2: `A b` is not a valid id"),
         (route_toml("a", stop).repeat(2), "routes.toml:7: the id `a` is already taken"),
         (route_toml("a", ""), "routes.toml:5: the route has no stops"),
         (route_toml("a", stop).replace("\"T\"", "\"\""), "routes.toml:3: this text is empty"),

@@ -13,6 +13,11 @@ fn the_course_reads_without_a_problem() {
 }
 
 #[test]
+fn the_course_gets_no_warnings_or_advice() {
+    assert_eq!(course::teaching_warnings(&COURSE), []);
+}
+
+#[test]
 fn no_answer_position_is_a_good_guess() {
     let course = &*COURSE;
     let answers: Vec<usize> = course.pages().flat_map(Page::predictions).map(Prediction::answer_position).collect();

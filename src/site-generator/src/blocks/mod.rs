@@ -1,8 +1,6 @@
 //! Renders the blocks that a lesson's body consists of.
 //!
-//! To add a kind of [`Block`], write a module like [`speaker_notes`] and call it from [`BodyRenderer::add_block`].
-//! The compiler then asks whether the block loads anything ([`requirements`]), and whether it appears on the home page,
-//! in the search and in the presenter's window.
+//! `src/course/README.md` explains how to add a kind of [`Block`].
 
 mod challenge;
 mod code;
@@ -16,7 +14,7 @@ mod worksheet;
 
 use std::collections::BTreeSet;
 
-use course::{Block, LabBlock, Lesson, Page, Prediction};
+use course::{Block, LabBlock, Lesson, Prediction};
 use labs::HistoryExercise;
 use maud::{Markup, PreEscaped};
 
@@ -25,6 +23,9 @@ use crate::assets::bundles::{self, Bundle};
 use crate::components::context::Context;
 use crate::error::Error;
 use crate::outline;
+
+/// The WASM chunk that runs history exercises.
+const HISTORY_CHUNK: &str = "history";
 
 /// Renders a lesson's blocks in reading order. [`columns`] lays out the result.
 pub(crate) fn render_body(context: &Context, lesson: &Lesson) -> Result<Vec<Fragment>, Error> {
@@ -52,7 +53,7 @@ struct BodyRenderer<'a> {
     /// The predictions rendered so far. An answer follows its question or its figure, whichever comes later.
     predictions: Vec<&'a Prediction>,
     challenge_count: usize,
-    /// The id of the previous block, if that was a figure with a challenge.
+    /// The id of the previous block, if that was a figure with a challenge. Speaker notes don't count.
     preceding_challenge: Option<&'a str>,
 }
 
@@ -64,7 +65,11 @@ impl<'a> BodyRenderer<'a> {
             Block::Lab(block) => self.add_lab(block)?,
             Block::History(block) => self.add_history_exercise(&block.exercise),
             Block::Prediction(prediction) => self.add_prediction(prediction),
-            Block::Notes(notes) => self.add_text(speaker_notes::render(notes)),
+            Block::Notes(notes) => {
+                self.add_text(speaker_notes::render(notes));
+                // Readers don't see the notes, so for them the next block still follows the challenge.
+                self.preceding_challenge = preceding_challenge;
+            }
             Block::Worksheet(sheet) => self.add_text(worksheet::render(sheet)),
         }
         Ok(())
@@ -95,10 +100,11 @@ impl<'a> BodyRenderer<'a> {
             let number = self.start_challenge(&lab.id);
             self.add_text(challenge::render(lab, challenge, &number));
         }
-        if !block.point.is_empty() {
-            self.add_text(speaker_notes::lab_point(&block.point));
+        let point = (!block.point.is_empty()).then_some(block.point.as_str());
+        if let Some(point) = point {
+            self.add_text(speaker_notes::lab_point(point));
         }
-        self.add_figure(&lab.id, figure::lab(self.context, block)?, &block.point);
+        self.add_figure(&lab.id, figure::lab(self.context, block)?, point);
         Ok(())
     }
 
@@ -109,19 +115,20 @@ impl<'a> BodyRenderer<'a> {
         }
         let prediction = self.predictions.iter().find(|prediction| prediction.figure_id == exercise.id);
         let markup = figure::history_exercise(exercise, prediction.map(|prediction| prediction.id.as_str()));
-        self.add_figure(&exercise.id, markup, "");
+        self.add_figure(&exercise.id, markup, None);
     }
 
     fn add_prediction(&mut self, prediction: &'a Prediction) {
         self.add_text(prediction::question(prediction));
         if self.figure_ids.contains(&prediction.figure_id.as_str()) {
-            self.add_text(prediction::answer(prediction, ""));
+            self.add_text(prediction::answer(prediction, None));
         }
         self.predictions.push(prediction);
     }
 
-    /// Adds a figure, followed by the answers to earlier predictions about it. `point` may be empty.
-    fn add_figure(&mut self, id: &'a str, markup: Markup, point: &str) {
+    /// Adds a figure, followed by the answers to earlier predictions about it. Each answer repeats the lab's main idea,
+    /// `point`, if there is one.
+    fn add_figure(&mut self, id: &'a str, markup: Markup, point: Option<&str>) {
         self.fragments.push(Fragment::Figure(markup.into_string()));
         self.figure_ids.push(id);
         for prediction in self.predictions.iter().filter(|prediction| prediction.figure_id == id) {
@@ -145,12 +152,14 @@ pub(crate) struct Requirements {
     pub(crate) bundles: Vec<Bundle>,
 }
 
-pub(crate) fn requirements(page: &Page) -> Requirements {
+pub(crate) fn requirements<'a>(blocks: impl IntoIterator<Item = &'a Block>) -> Requirements {
     let mut required = Requirements::default();
-    for block in &page.body {
+    for block in blocks {
         match block {
             Block::Lab(block) => required.wasm_chunks.extend(figure::wasm_chunks(&block.lab, &block.lesson_text)),
-            Block::History(_) => required.wasm_chunks.extend(["history"]),
+            Block::History(_) => {
+                required.wasm_chunks.insert(HISTORY_CHUNK);
+            }
             Block::Worksheet(_) => required.bundles.push(bundles::WORKSHEET),
             Block::Html(_) | Block::Prediction(_) | Block::Notes(_) => {}
         }

@@ -42,20 +42,20 @@ pub(crate) fn question(prediction: &Prediction) -> Markup {
                 }
                 button.btn.is-quiet.needs-script type="button" value="skip" { "Read on without it" }
                 output.needs-script { "Pick an answer, or just play. Nothing is scored." }
-                span.no-script { "Choose before you read on. The answer stands below." }
+                span.no-script { "Choose before you read on. The answer is below." }
             }
         }
     }
 }
 
-/// Renders the collapsed answer, followed by the lab's `point` unless that is empty.
-pub(crate) fn answer(prediction: &Prediction, point: &str) -> Markup {
+/// Renders the collapsed answer, followed by the lab's `point` if it has one.
+pub(crate) fn answer(prediction: &Prediction, point: Option<&str>) -> Markup {
     html! {
         details.recall data-predict=(prediction.id) data-answer=(choice_letter(prediction.answer)) {
             summary { span data-said { "Your prediction, and what the lab shows" } }
             p.is-yours data-yours hidden {}
             p { b { (choice_letter(prediction.answer_position())) ". " } (lesson_html(&prediction.explanation)) }
-            @if !point.is_empty() { p.the-point { b { "The point" } " " (lesson_html(point)) } }
+            @if let Some(point) = point { p.the-point { b { "The point" } " " (lesson_html(point)) } }
             @if let Some(time) = prediction.at {
                 p data-evidence=(prediction.figure_id) {
                     a.moment data-lessons-own href={ "#" (prediction.figure_id) } data-at-us=(time.0) {

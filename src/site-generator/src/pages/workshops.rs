@@ -13,8 +13,10 @@ use crate::paths;
 pub(super) fn render(context: &Context, workshops: &Workshops) -> String {
     let mut prose = String::new();
     for block in &workshops.page.body {
-        if let Block::Html(html) = block {
-            prose.push_str(&replace_subscripts(html));
+        match block {
+            Block::Html(html) => prose.push_str(&replace_subscripts(html)),
+            // `course::checks::unsupported_blocks` warns the author about these.
+            Block::Lab(_) | Block::History(_) | Block::Prediction(_) | Block::Notes(_) | Block::Worksheet(_) => {}
         }
     }
     let tracks = html! {

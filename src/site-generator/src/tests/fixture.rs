@@ -54,7 +54,6 @@ pub(super) fn course() -> Course {
             page: Page {
                 attacks: Vec::new(),
                 origin: Default::default(),
-                literal_markup: Default::default(),
                 practice: None,
                 real_system_count: 1,
                 file: String::new(),

@@ -13,7 +13,7 @@ fn a_prediction_is_readable_without_javascript() {
     assert!(html.contains("<input type=\"radio\" name=\"who\" value=\"b\""));
     assert!(html.contains("c<sub>1</sub>"));
     assert!(html.contains("</b>that it is <em>so</em></p>"));
-    let answer = prediction::answer(&sample_prediction(), "One idea.").into_string();
+    let answer = prediction::answer(&sample_prediction(), Some("One idea.")).into_string();
     assert!(answer.contains("<b>The point</b> One idea."), "{answer}");
     assert!(answer.starts_with("<details class=\"recall\" data-predict=\"who\" data-answer=\"b\">"));
     assert!(answer.contains("Because."));
@@ -23,7 +23,7 @@ fn a_prediction_is_readable_without_javascript() {
 fn a_shuffled_choice_keeps_its_original_letter_as_its_value() {
     let question = prediction::question(&sample_prediction()).into_string();
     assert!(question.contains(r#"value="b" data-letter="a"><i>a</i><span>Nobody"#), "{question}");
-    let answer = prediction::answer(&sample_prediction(), "").into_string();
+    let answer = prediction::answer(&sample_prediction(), None).into_string();
     assert!(answer.contains("data-answer=\"b\"") && answer.contains("<b>a. </b>"), "{answer}");
 }
 

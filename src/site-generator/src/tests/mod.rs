@@ -1,5 +1,6 @@
 //! Tests that render a small course. Tests of a single module are at the end of that module.
 
+mod blocks;
 mod fixture;
 mod lesson_page;
 mod other_pages;

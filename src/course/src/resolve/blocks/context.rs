@@ -15,7 +15,7 @@ pub(crate) struct PageContext<'r, 'a> {
 }
 
 impl PageContext<'_, '_> {
-    /// Renders a string of Markdown as HTML, with its links and computed values.
+    /// Renders one paragraph of Markdown as HTML, with its links and computed values. Controls and terms are errors.
     pub(super) fn render(&mut self, markdown: Snippet<'_>) -> String {
         let html = render_inline_with_values(markdown, self.linker);
         self.values.fill(&html, markdown.location)

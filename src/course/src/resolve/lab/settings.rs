@@ -3,7 +3,7 @@
 use core::cell::LazyCell;
 
 use model::scenario::Scheduled;
-use model::settings::Dial;
+use model::settings::{Dial, Setting};
 use model::{Op, dials};
 use registry::Scenario;
 use sim::{Action, Span};
@@ -31,11 +31,20 @@ pub(super) fn check_live_writes<'a>(scenario: &Scenario, steps: impl Iterator<It
             continue;
         };
         let listed_values: Vec<&str> = live_setting.allowed_values.split(',').collect();
-        let same_name = all_settings.iter().find(|setting| setting.key.rsplit('.').next() == key.rsplit('/').next());
-        if let Err(help) = validate_live_value(value, &listed_values, same_name.map(|setting| &setting.dial)) {
+        if let Err(help) = validate_live_value(value, &listed_values, dial_for_live_key(key, &all_settings)) {
             location.error(format!("`{key}` can't be `{value}`"), help);
         }
     }
+}
+
+/// Finds the dial of the setting that a client changes by writing to `live_key`.
+///
+/// A client's key is a path such as `policy/machines`, while a setting's is a TOML key such as `load.machines`.
+/// The two have different prefixes, so only their last segments are compared.
+fn dial_for_live_key<'a>(live_key: &str, settings: &'a [Setting]) -> Option<&'a Dial> {
+    let name = live_key.rsplit('/').next()?;
+    let setting = settings.iter().find(|setting| setting.key.rsplit('.').next() == Some(name))?;
+    Some(&setting.dial)
 }
 
 /// Accepts the listed values, and any other number or duration if the setting's dial has that type.

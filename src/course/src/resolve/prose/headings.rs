@@ -62,7 +62,7 @@ impl Heading<'_> {
             self.location.error("no id can be derived from this heading", "add {#an-id} after it");
         }
         if anchor.contains(['"', '\'', '<', '>', '&']) {
-            self.location.error(format!("`{anchor}` can't be an id"), "use letters, digits and hyphens");
+            self.location.error(format!("`{anchor}` is not a valid id"), "use letters, digits and hyphens");
         }
     }
 }

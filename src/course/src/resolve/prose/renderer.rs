@@ -10,7 +10,7 @@ use crate::parse::control::is_control;
 use crate::parse::document::Footnote;
 use crate::parse::fenced::BlockKind;
 use crate::parse::markdown::{Token, is_comment, single_paragraph, strip_markup, take_content};
-use crate::problem::{Location, Markup};
+use crate::problem::{Markup, ProblemKind};
 use crate::resolve::controls::{self, Control};
 use crate::resolve::figures::Figures;
 use crate::resolve::links::{Linker, is_external};
@@ -27,7 +27,7 @@ pub(crate) struct Renderer<'r, 'a> {
 pub(crate) struct MainText<'r, 'a> {
     pub(crate) figures: &'r Figures,
     pub(crate) footnotes: &'r mut Footnotes<'a>,
-    /// Receives the sections, terms, attacks and literal markup that the text contains.
+    /// Receives the sections, terms and attacks that the text contains.
     pub(crate) page: &'r mut Page,
 }
 
@@ -59,9 +59,9 @@ impl<'a> Renderer<'_, 'a> {
                 output.push_text(&text[1..]);
             }
             Event::Text(text) => {
-                // Markdown allows spaces in an address only between `<` and `>`. Without them, a control stays text.
-                if token.remaining_source().strip_prefix("](").is_some_and(is_control) {
-                    self.record_literal_markup(Markup::Control, token.location);
+                if token.is_malformed_control() {
+                    let markup = if self.main_text.is_some() { Markup::Control } else { Markup::ControlInString };
+                    token.location.warn(ProblemKind::LiteralMarkup(markup));
                 }
                 output.push_text(&text[cursor.consumed_bytes..]);
                 cursor.consumed_bytes = 0;
@@ -73,7 +73,7 @@ impl<'a> Renderer<'_, 'a> {
             }
             Event::Html(html) | Event::InlineHtml(html) if is_comment(html) => {}
             Event::Html(html) | Event::InlineHtml(html) => {
-                self.record_literal_markup(Markup::Html, token.location);
+                token.location.warn(ProblemKind::LiteralMarkup(Markup::Html));
                 output.push_text(html);
             }
             Event::FootnoteReference(label) => {
@@ -195,12 +195,6 @@ impl<'a> Renderer<'_, 'a> {
 
     fn take_pending_footnotes(&mut self) -> Vec<(usize, &'a Footnote<'a>)> {
         self.main_text.as_mut().map(|main_text| main_text.footnotes.take_pending()).unwrap_or_default()
-    }
-
-    fn record_literal_markup(&mut self, markup: Markup, location: Location<'_>) {
-        if let Some(main_text) = &mut self.main_text {
-            main_text.page.literal_markup.insert(location.line, markup);
-        }
     }
 }
 

@@ -60,7 +60,7 @@ pub(super) fn render(context: &Context) -> Result<String, Error> {
     Ok(document::render(context, &page_meta, &body))
 }
 
-/// Renders `home.md`: its lab as the banner, followed by its other blocks.
+/// Renders `home.md`: its last lab as the banner, followed by its other blocks.
 fn hero(context: &Context) -> Result<Markup, Error> {
     let home = &context.course.home;
     let mut prose = String::new();
@@ -82,6 +82,7 @@ fn hero(context: &Context) -> Result<Markup, Error> {
         match block {
             Block::Html(html) => prose.push_str(&replace_subscripts(html)),
             Block::Lab(block) => banner = figure::hero_lab(context, block, &buttons)?,
+            // `course::checks::unsupported_blocks` warns the author about these.
             Block::Notes(_) | Block::Worksheet(_) => {}
             Block::History(block) => prose.push_str(&figure::history_exercise(&block.exercise, None).into_string()),
             Block::Prediction(prediction) => prose.push_str(&prediction::question(prediction).into_string()),

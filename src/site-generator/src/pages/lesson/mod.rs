@@ -17,7 +17,7 @@ use crate::error::Error;
 use crate::paths;
 
 pub(super) fn render(context: &Context, lesson: &Lesson) -> Result<String, Error> {
-    let required = blocks::requirements(&lesson.page);
+    let required = blocks::requirements(&lesson.page.body);
     let page_meta = PageMeta {
         has_labs: !required.wasm_chunks.is_empty(),
         chunks: required.wasm_chunks,

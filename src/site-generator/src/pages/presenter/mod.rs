@@ -17,8 +17,7 @@ use crate::paths;
 
 pub(super) fn render(context: &Context) -> String {
     let course = context.course;
-    let description =
-        "What to ask, what to show and what to mind in each lesson, in step with the window that the room sees.";
+    let description = "What to ask, show and watch out for in each lesson, in step with the window that the room sees.";
     let page_meta = PageMeta {
         is_indexed: false,
         chunks: ["presenter"].into(),

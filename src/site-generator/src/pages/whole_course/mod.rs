@@ -6,7 +6,7 @@ use course::{Lesson, Part};
 use maud::{Markup, PreEscaped, html};
 
 use super::{glossary, lesson};
-use crate::assets::bundles;
+use crate::blocks;
 use crate::components::context::Context;
 use crate::components::document::{self, PageMeta};
 use crate::components::format::{number_word, roman_numeral};
@@ -27,8 +27,12 @@ pub(super) fn render(context: &Context) -> Result<String, Error> {
     let lessons: Vec<_> = course.lessons().collect();
     let glossary = glossary::term_list(context).into_string();
     let chapters = parallel::try_map(&lessons, |lesson| chapter(context, lesson))?;
+    let required = blocks::requirements(lessons.iter().flat_map(|lesson| &lesson.page.body));
     let body = html! {
-        link rel="stylesheet" href=(context.bundle_url(&bundles::WORKSHEET, "worksheet.css"));
+        // Blocks aren't interactive on this page, so they need only their styles.
+        @for bundle in &required.bundles {
+            @for (file, _layer) in bundle.styles { link rel="stylesheet" href=(context.bundle_url(bundle, file)); }
+        }
         a.skip href="#text" { "Skip to the text" }
         (navigation::header(context))
         main id="text" {
