@@ -41,10 +41,10 @@ fn a_course_with_every_released_name_is_still_valid() {
 
 #[test]
 fn the_released_course_has_every_kind_of_block() {
-    let lesson = read_released("part/pages.md");
+    let lessons = ["part/pages.md", "part/labs.md"].map(read_released).concat();
     for kind in BlockKind::VARIANTS {
         let fence = format!("```{kind}");
-        assert!(lesson.lines().any(|line| line == fence), "add a `{kind}` block to {RELEASED_DIR}/part/pages.md");
+        assert!(lessons.lines().any(|line| line == fence), "add a `{kind}` block to {RELEASED_DIR}/part/pages.md");
     }
 }
 
