@@ -1,4 +1,4 @@
-//! Numbers that a lesson's text can quote from a run. Each is named after the predicate that tests it.
+//! Numbers that a lesson's text can quote from a run. Their keywords match those of the predicates.
 
 use core::str::FromStr;
 
@@ -8,11 +8,13 @@ use sim::Span;
 use crate::facts::Facts;
 use crate::predicate::{Gauge, NodeGauge, Predicate, SpanText};
 
+const AVAILABILITY_INTERVAL: Span = Span::from_millis(50);
+
 /// A quantity to read from a run at its cursor. Totals and maximums cover the run up to the cursor.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Measure {
     /// The number of running nodes that consider themselves leader.
-    Leaders,
+    LeaderCount,
     /// The number of epochs that have had a leader.
     Elections,
     /// The number of operations that have been answered.
@@ -24,15 +26,15 @@ pub enum Measure {
     /// The longest period without a commit.
     NoCommitFor,
     /// The percentage of 50 ms intervals since the given time that contain a commit.
-    Available(Span),
+    CommitAvailability(Span),
     /// The named node's epoch.
     Epoch(String),
     /// The number of entries that the named node knows to be committed.
-    Settled(String),
+    Committed(String),
     /// The number of entries in the named node's log that it doesn't know to be committed.
-    Unsettled(String),
+    Uncommitted(String),
     /// The time for which the named client has been waiting for an answer.
-    Waits(String),
+    WaitingTime(String),
     /// The named figure in the protocol's summary.
     Figure(String),
     /// The value that a predicate about metrics compares with its bounds.
@@ -78,24 +80,24 @@ impl FromStr for Measure {
     fn from_str(text: &str) -> Result<Self, ()> {
         let words: Vec<&str> = text.split_whitespace().collect();
         Ok(match *words.as_slice() {
-            ["leaders"] => Self::Leaders,
+            ["leaders"] => Self::LeaderCount,
             ["elections"] => Self::Elections,
             ["acknowledged"] => Self::Acknowledged,
             ["no_leader_for"] => Self::NoLeaderFor,
             ["leaders_at_once"] => Self::LeadersAtOnce,
             ["no_commit_for"] => Self::NoCommitFor,
-            ["available", since] => Self::Available(since.parse().map_err(|_| ())?),
+            ["available", since] => Self::CommitAvailability(since.parse().map_err(|_| ())?),
             ["epoch", node] => Self::Epoch(node.to_owned()),
-            ["settled", node] => Self::Settled(node.to_owned()),
-            ["unsettled", node] => Self::Unsettled(node.to_owned()),
-            ["waits", client] => Self::Waits(client.to_owned()),
+            ["settled", node] => Self::Committed(node.to_owned()),
+            ["unsettled", node] => Self::Uncommitted(node.to_owned()),
+            ["waits", client] => Self::WaitingTime(client.to_owned()),
             ["figure", ref name @ ..] if !name.is_empty() => Self::Figure(name.join(" ")),
             [metric, duration] => {
                 let gauge = Gauge { since: None, duration: parse_span(duration)?, at_least: Some(0), at_most: None };
                 Self::Metric(match metric {
                     "goodput" => Predicate::Goodput(gauge),
-                    "offered" => Predicate::Offered(gauge),
-                    "extra" => Predicate::Extra(gauge),
+                    "offered" => Predicate::OfferedLoad(gauge),
+                    "extra" => Predicate::ExtraCalls(gauge),
                     _ => return Err(()),
                 })
             }
@@ -115,10 +117,10 @@ impl FromStr for Measure {
                     at_most: None,
                 };
                 Self::Metric(match metric {
-                    "share" => Predicate::Share(gauge),
-                    "arrivals" => Predicate::Arrivals(gauge),
+                    "share" => Predicate::CallShare(gauge),
+                    "arrivals" => Predicate::CallsReceived(gauge),
                     "utilisation" => Predicate::Utilisation(gauge),
-                    "queued" => Predicate::Queued(gauge),
+                    "queued" => Predicate::PeakQueueLength(gauge),
                     _ => return Err(()),
                 })
             }
@@ -146,30 +148,32 @@ impl Facts {
         let meter_value = |predicate: Predicate| self.evaluate(&predicate).progress.map(|meter| meter.current);
         let meter_duration = |predicate| meter_value(predicate).map(|us| Amount::Duration(Span(us)));
         match measure {
-            Measure::Leaders => meter_value(Predicate::Leaders(0)).map(Amount::Count),
+            Measure::LeaderCount => meter_value(Predicate::LeaderCount(0)).map(Amount::Count),
             Measure::Elections => meter_value(Predicate::ElectionsAtLeast(0)).map(Amount::Count),
             Measure::Acknowledged => meter_value(Predicate::Acknowledged(0)).map(Amount::Count),
             Measure::NoLeaderFor => meter_duration(Predicate::NoLeaderFor(ZERO)),
             Measure::LeadersAtOnce => meter_duration(Predicate::LeadersAtOnce { count: 2, duration: ZERO }),
             Measure::NoCommitFor => meter_duration(Predicate::NoCommitFor(ZERO)),
-            Measure::Available(since) => {
-                let (with_commit, total) = self.count_intervals_with_commit(*since, Span::from_millis(50));
+            Measure::CommitAvailability(since) => {
+                let (with_commit, total) = self.count_intervals_with_commit(*since, AVAILABILITY_INTERVAL);
                 Some(Amount::Percent(with_commit.saturating_mul(100).checked_div(total)?))
             }
             Measure::Epoch(node) => self.node(node).map(|node| Amount::Count(node.epoch)),
-            Measure::Settled(node) => self.node(node).map(|node| Amount::Count(node.log.commit_index)),
-            Measure::Unsettled(node) => {
+            Measure::Committed(node) => self.node(node).map(|node| Amount::Count(node.log.commit_index)),
+            Measure::Uncommitted(node) => {
                 self.node(node).map(|node| Amount::Count(node.log.len() - node.log.committed_len()))
             }
-            Measure::Waits(client) => {
+            Measure::WaitingTime(client) => {
                 self.client(client)?;
-                meter_duration(Predicate::Waits { client: client.clone(), duration: ZERO })
+                meter_duration(Predicate::ClientWaiting { client: client.clone(), duration: ZERO })
             }
             Measure::Figure(name) => u64::try_from(self.figure(name)?).ok().map(Amount::Count),
             Measure::Metric(predicate) => {
                 let value = meter_value(predicate.clone())?;
                 Some(match predicate {
-                    Predicate::Goodput(_) | Predicate::Share(_) | Predicate::Utilisation(_) => Amount::Percent(value),
+                    Predicate::Goodput(_) | Predicate::CallShare(_) | Predicate::Utilisation(_) => {
+                        Amount::Percent(value)
+                    }
                     Predicate::Latency { .. } => Amount::Duration(Span(value)),
                     _ => Amount::Count(value),
                 })

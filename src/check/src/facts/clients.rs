@@ -1,5 +1,7 @@
 //! Predicates about client operations and their outcomes.
 
+use core::ops::Range;
+
 use model::op::OpRecord;
 use model::view::{NodeView, View};
 use model::{Op, Outcome};
@@ -27,7 +29,7 @@ impl Facts {
         Finding::at_least(Unit::Count.meter(count, u64::from(min)), description)
     }
 
-    pub(super) fn check_acknowledged_amid(&self, leaders: u32, min: u32) -> Finding {
+    pub(super) fn check_acknowledged_with_leaders(&self, leaders: u32, min: u32) -> Finding {
         let periods = self.periods_where(|leader_count| leader_count >= leaders);
         let is_in_period = |at: Time| periods.iter().any(|(from, to)| *from <= at && at <= *to);
         let count = self.acknowledged().filter(|(_, completed_at)| is_in_period(*completed_at)).count() as u64;
@@ -76,16 +78,15 @@ impl Facts {
         }
     }
 
-    pub(super) fn check_answered(
+    pub(super) fn check_answer_rate(
         &self,
-        (since, to): (Span, Span),
+        period: Range<Span>,
         key: Option<&str>,
         min: Option<u8>,
         max: Option<u8>,
     ) -> Finding {
         let is_selected = |op: &&OpRecord| {
-            let invoked_us = op.invoked_at.0;
-            since.0 <= invoked_us && invoked_us < to.0 && key.is_none_or(|key| op.op.key() == Some(key))
+            period.contains(&op.invoked_at.since(Time::ZERO)) && key.is_none_or(|key| op.op.key() == Some(key))
         };
         let total = self.history.iter().filter(is_selected).count() as u64;
         let answered_count = self.acknowledged().filter(|(op, _)| is_selected(op)).count() as u64;
@@ -95,7 +96,7 @@ impl Facts {
             "{answered_count} of {} answered: {percent} percent",
             format_count(total, "operation", "operations")
         );
-        let is_known = self.at().0 >= to.0 && total > 0;
+        let is_known = self.at().0 >= period.end.0 && total > 0;
         Finding {
             holds: is_known && is_in_range,
             is_known,
@@ -106,10 +107,11 @@ impl Facts {
 
     pub(super) fn check_op_latency(
         &self,
-        percent: u8,
+        percentile: u8,
         since: Span,
         filter: Option<OpFilter>,
-        (min, max): (Option<Span>, Option<Span>),
+        min: Option<Span>,
+        max: Option<Span>,
     ) -> Finding {
         let is_selected = |op: &OpRecord| {
             let is_read = matches!(op.op, Op::Get { .. } | Op::Read { .. });
@@ -118,16 +120,16 @@ impl Facts {
         let selected = self.acknowledged().filter(|(op, _)| is_selected(op));
         let latencies = sorted(selected.map(|(op, completed_at)| completed_at.since(op.invoked_at)).collect());
         // The nearest-rank percentile.
-        let rank = (latencies.len() * usize::from(percent)).div_ceil(100);
+        let rank = (latencies.len() * usize::from(percentile)).div_ceil(100);
         let progress = max.filter(|_| min.is_none()).map(|max| {
             let in_time_count = latencies.partition_point(|latency| *latency <= max) as u64;
-            Unit::Percent.meter(in_time_count * 100 / latencies.len().max(1) as u64, percent.into())
+            Unit::Percent.meter(in_time_count * 100 / latencies.len().max(1) as u64, percentile.into())
         });
         let Some(&latency) = latencies.get(rank.saturating_sub(1)) else {
             return Finding { progress, ..Finding::unknown("nothing to measure yet".to_owned()) };
         };
         let holds = min.is_none_or(|min| latency >= min) && max.is_none_or(|max| latency <= max);
-        let description = format!("{percent} percent of {} were answered within {latency}", latencies.len());
+        let description = format!("{percentile} percent of {} were answered within {latency}", latencies.len());
         Finding { progress, ..Finding::new(holds, description) }
     }
 
@@ -159,7 +161,7 @@ impl Facts {
         Finding { is_known, ..Finding::new(is_known && is_in_range, description) }
     }
 
-    pub(super) fn check_effect_count(&self, name: &str, min: u32) -> Finding {
+    pub(super) fn check_times_appended(&self, name: &str, min: u32) -> Finding {
         let Some(client) = self.client(name) else {
             return Finding::unknown(format!("there is no client {name}"));
         };

@@ -14,26 +14,26 @@ impl Facts {
     pub(crate) fn evaluate(&self, predicate: &Predicate) -> Finding {
         match predicate {
             Predicate::LeaderIn(on) => self.describe_leaders(self.leaders().any(|node| on.contains(&node.name))),
-            Predicate::Leaders(count) => self.check_leader_count(*count),
+            Predicate::LeaderCount(count) => self.check_leader_count(*count),
             Predicate::Epoch { node, is } => self.check_node(node, |node| node.epoch == *is),
             Predicate::EpochAtLeast { node, at_least } => self.check_node(node, |node| node.epoch >= *at_least),
-            Predicate::Plays { node, part } => self.check_node(node, |node| has_role(node, *part)),
-            Predicate::Settled { on, at_least } => self.check_committed_at_least(on, *at_least),
-            Predicate::Unsettled { on, at_least } => self.check_uncommitted_at_least(on, *at_least),
-            Predicate::SettledIs { on, is } => self.check_commit_index(on, *is),
-            Predicate::Log { node, terms } => self.check_log_terms(node, terms),
+            Predicate::HasRole { node, role } => self.check_node(node, |node| has_role(node, *role)),
+            Predicate::CommittedAtLeast { on, at_least } => self.check_committed_at_least(on, *at_least),
+            Predicate::UncommittedAtLeast { on, at_least } => self.check_uncommitted_at_least(on, *at_least),
+            Predicate::CommitIndex { on, is } => self.check_commit_index(on, *is),
+            Predicate::LogTerms { node, terms } => self.check_log_terms(node, terms),
             Predicate::SameLog(on) => self.check_same_log(on),
-            Predicate::Shows { node, row, is } => self.check_inspector_row(node, row, is),
-            Predicate::ReadGave { client, key, value } => self.check_last_read(client, key, value.as_deref()),
-            Predicate::Tells { words, since, at_least, at_most } => {
+            Predicate::InspectorRow { node, row, is } => self.check_inspector_row(node, row, is),
+            Predicate::LastRead { client, key, value } => self.check_last_read(client, key, value.as_deref()),
+            Predicate::EventCount { words, since, at_least, at_most } => {
                 self.check_event_count(words, *since, *at_least, *at_most)
             }
-            Predicate::Available { since, each, at_least, at_most } => {
-                self.check_availability(since.0, each.0, *at_least, *at_most)
+            Predicate::CommitAvailability { since, interval, at_least, at_most } => {
+                self.check_availability(since.0, interval.0, *at_least, *at_most)
             }
             Predicate::NoCommitFor(duration) => self.check_no_commit_for(duration.0),
             Predicate::Figure { name, at_least, at_most } => self.check_figure(name, *at_least, *at_most),
-            Predicate::Headline(words) => match &self.headline {
+            Predicate::HeadlineContains(words) => match &self.headline {
                 Some(text) => Finding::new(has_words(text, words), text.clone()),
                 None => Finding::new(false, "nothing has happened yet".to_owned()),
             },
@@ -41,31 +41,37 @@ impl Facts {
                 let entry = self.oversold.iter().find(|(_, counted_key)| counted_key == key);
                 entry.map_or_else(|| Finding::unknown(format!("{key} isn't counted")), |(finding, _)| finding.clone())
             }
-            Predicate::Breaks(promise) => self.check_invariant_violated(promise),
+            Predicate::InvariantViolated(promise) => self.check_invariant_violated(promise),
             Predicate::Goodput(_)
-            | Predicate::Offered(_)
-            | Predicate::Extra(_)
+            | Predicate::OfferedLoad(_)
+            | Predicate::ExtraCalls(_)
             | Predicate::Latency { .. }
-            | Predicate::Share(_)
-            | Predicate::Arrivals(_)
+            | Predicate::CallShare(_)
+            | Predicate::CallsReceived(_)
             | Predicate::Utilisation(_)
-            | Predicate::Queued(_) => self.check_metric(predicate),
-            Predicate::Success { duration, client, at_least, at_most } => {
+            | Predicate::PeakQueueLength(_) => self.check_metric(predicate),
+            Predicate::SuccessRate { duration, client, at_least, at_most } => {
                 self.check_success_rate(duration.0, client.as_deref(), *at_least, *at_most)
             }
-            Predicate::Effects { client, at_least } => self.check_effect_count(client, *at_least),
+            Predicate::TimesAppended { client, at_least } => self.check_times_appended(client, *at_least),
             Predicate::FaultsOnlyOn(on) => self.check_faults_only_on(on),
             Predicate::SkewAtMost(skew) => self.check_clock_skew(skew.0),
             Predicate::MajorityLinked(expected) => self.check_majority_linked(*expected),
-            Predicate::Answered { since, to, key, at_least, at_most } => {
-                self.check_answered((since.0, to.0), key.as_deref(), *at_least, *at_most)
+            Predicate::AnswerRate { since, to, key, at_least, at_most } => {
+                self.check_answer_rate(since.0..to.0, key.as_deref(), *at_least, *at_most)
             }
-            Predicate::Took { percent, since, of, at_least, at_most } => {
-                self.check_op_latency(*percent, since.0, *of, (at_least.map(|span| span.0), at_most.map(|span| span.0)))
-            }
+            Predicate::OpLatency { percentile, since, filter, at_least, at_most } => self.check_op_latency(
+                *percentile,
+                since.0,
+                *filter,
+                at_least.map(|min| min.0),
+                at_most.map(|max| max.0),
+            ),
             Predicate::Acknowledged(count) => self.check_acknowledged(*count),
-            Predicate::AcknowledgedAmid { leaders, at_least: count } => self.check_acknowledged_amid(*leaders, *count),
-            Predicate::Waits { client, duration } => self.check_waiting_time(client, duration.0),
+            Predicate::AcknowledgedWithLeaders { leaders, at_least: count } => {
+                self.check_acknowledged_with_leaders(*leaders, *count)
+            }
+            Predicate::ClientWaiting { client, duration } => self.check_waiting_time(client, duration.0),
             Predicate::LeadersAtOnce { count, duration } => {
                 let words = format!("{} at once", format_count(u64::from(*count), "leader", "or more leaders"));
                 self.check_longest_period(duration.0, &words, |leaders| leaders >= *count)
@@ -94,10 +100,11 @@ impl Facts {
     /// The logic is three-valued: an unknown operand makes the result unknown, unless another operand decides it.
     fn combine(&self, operands: &[Predicate], is_any: bool) -> Finding {
         let findings: Vec<Finding> = operands.iter().map(|predicate| self.evaluate(predicate)).collect();
+        // One true operand decides an "or", and one false operand decides an "and".
         let is_decided = findings.iter().any(|finding| finding.is_known && finding.holds == is_any);
         let is_known = is_decided || findings.iter().all(|finding| finding.is_known);
         // A failed "and" describes only the operands that failed.
-        let relevant = findings.iter().filter(|finding| is_any || !is_decided || finding.is_known && !finding.holds);
+        let relevant = findings.iter().filter(|finding| is_any || !is_decided || (finding.is_known && !finding.holds));
         let mut descriptions: Vec<&str> = relevant.map(|finding| finding.description.as_str()).collect();
         descriptions.dedup();
         if descriptions.len() > 1 {
@@ -110,7 +117,8 @@ impl Facts {
             _ => findings.iter().find(is_percentage),
         };
         let progress = metered.filter(|_| !is_any).and_then(|finding| finding.progress);
-        Finding { holds: is_known && is_decided == is_any, is_known, description: descriptions.join("; "), progress }
+        let holds = if is_any { is_decided } else { is_known && !is_decided };
+        Finding { holds, is_known, description: descriptions.join("; "), progress }
     }
 
     fn check_metric(&self, predicate: &Predicate) -> Finding {
@@ -139,7 +147,8 @@ impl Facts {
         let mut matches = self.quoted_events.matching(words).filter(|event| event.at >= since);
         let first = matches.next();
         let count = first.map_or(0, |_| 1 + matches.count() as u64);
-        let min = min.or(max.is_none().then_some(1)).map_or(0, u64::from);
+        let default_min = if max.is_some() { 0 } else { 1 };
+        let min = min.map_or(default_min, u64::from);
         let description = match first {
             None => NOT_YET.to_owned(),
             Some(first) => {

@@ -9,7 +9,7 @@ use crate::predicate::ClaimedRole;
 
 impl Facts {
     pub(super) fn leaders(&self) -> impl Iterator<Item = &NodeView> {
-        self.view.nodes.iter().filter(|node| has_role(node, ClaimedRole::Leads))
+        self.view.nodes.iter().filter(|node| has_role(node, ClaimedRole::Leader))
     }
 
     /// Returns the leader of the latest epoch that had one, if it still leads.
@@ -132,9 +132,9 @@ impl Facts {
         let Some(node) = self.node(name) else { return Finding::unknown(format!("there is no node {name}")) };
         let role = match (node.status, node.role) {
             (Status::Down, _) => "is down".to_owned(),
-            (Status::Up | Status::Paused, Role::Follower) => ClaimedRole::Follows.to_string(),
-            (Status::Up | Status::Paused, Role::Candidate) => ClaimedRole::Asks.to_string(),
-            (Status::Up | Status::Paused, Role::Leader | Role::Standalone) => ClaimedRole::Leads.to_string(),
+            (Status::Up | Status::Paused, Role::Follower) => ClaimedRole::Follower.to_string(),
+            (Status::Up | Status::Paused, Role::Candidate) => ClaimedRole::Candidate.to_string(),
+            (Status::Up | Status::Paused, Role::Leader | Role::Standalone) => ClaimedRole::Leader.to_string(),
         };
         Finding::new(holds(node), format!("{name} {role} in {} {}", self.view.epoch_word, node.epoch))
     }
@@ -142,9 +142,9 @@ impl Facts {
 
 pub(super) fn has_role(node: &NodeView, role: ClaimedRole) -> bool {
     let matches_role = match role {
-        ClaimedRole::Follows => node.role == Role::Follower,
-        ClaimedRole::Asks => node.role == Role::Candidate,
-        ClaimedRole::Leads => node.role.decides_writes(),
+        ClaimedRole::Follower => node.role == Role::Follower,
+        ClaimedRole::Candidate => node.role == Role::Candidate,
+        ClaimedRole::Leader => node.role.decides_writes(),
     };
     node.status.is_up_or_paused() && matches_role
 }

@@ -28,12 +28,12 @@ pub(super) fn evaluate(
             let describe = |percent| format!("{in_time} of {offered} requests answered in time: {percent} percent");
             Ok(check_bounds(Unit::Percent, percent(in_time, offered)?, *gauge, describe))
         }
-        Predicate::Offered(gauge) => {
+        Predicate::OfferedLoad(gauge) => {
             let offered = count_requests(system_windows(metrics, at, gauge.since, gauge.duration)?);
             let rate = offered.saturating_mul(1_000_000) / gauge.duration.0.0.max(1);
             Ok(check_bounds(Unit::Count, rate, *gauge, |rate| format!("{rate} requests a second")))
         }
-        Predicate::Extra(gauge) => {
+        Predicate::ExtraCalls(gauge) => {
             let windows = system_windows(metrics, at, gauge.since, gauge.duration)?;
             let offered = count_requests(windows);
             let extra = sum(windows, |window| window.retries_and_fanout);
@@ -49,7 +49,7 @@ pub(super) fn evaluate(
             let progress = at_least.map(|min| Unit::Micros.meter(latency.0, min.0.0));
             Ok(Finding { holds, is_known: true, description, progress })
         }
-        Predicate::Share(gauge) => {
+        Predicate::CallShare(gauge) => {
             let node = node_metrics(gauge)?;
             let peers = metrics.nodes.iter().filter(|peer| peer.peer_group_id == node.peer_group_id);
             let mut total = 0;
@@ -60,7 +60,7 @@ pub(super) fn evaluate(
             let describe = |share| format!("{received} of {total} calls went to {}: {share} percent", gauge.node);
             Ok(check_bounds(Unit::Percent, percent(received, total)?, gauge.gauge(), describe))
         }
-        Predicate::Arrivals(gauge) => {
+        Predicate::CallsReceived(gauge) => {
             let received = count_calls(node_windows(node_metrics(gauge)?, at, gauge)?);
             let offered = count_requests(system_windows(metrics, at, gauge.since, gauge.duration)?);
             let describe =
@@ -75,7 +75,7 @@ pub(super) fn evaluate(
             let describe = |percent| format!("{} was busy for {percent} percent of the time", gauge.node);
             Ok(check_bounds(Unit::Percent, percent(busy_us, capacity_us)?, gauge.gauge(), describe))
         }
-        Predicate::Queued(gauge) => {
+        Predicate::PeakQueueLength(gauge) => {
             let windows = node_windows(node_metrics(gauge)?, at, gauge)?;
             let peak = windows.iter().map(|window| window.peak_queue_length).max().unwrap_or(0);
             Ok(check_bounds(Unit::Count, peak.into(), gauge.gauge(), |peak| {
@@ -205,7 +205,7 @@ mod tests {
     #[test]
     fn a_period_has_no_result_until_it_is_over() {
         check(300, &Predicate::Goodput(gauge(Some(100), 300, 1)), Err("it is measured until 400 ms"));
-        check(300, &Predicate::Offered(gauge(None, 400, 1)), Err("too early to tell"));
+        check(300, &Predicate::OfferedLoad(gauge(None, 400, 1)), Err("too early to tell"));
         check(400, &Predicate::Goodput(gauge(Some(150), 40, 1)), Err("there is no data for this period"));
     }
 
@@ -218,19 +218,19 @@ mod tests {
             at_least: Some(at_least),
             at_most: None,
         };
-        check(400, &Predicate::Share(node_gauge("A", 75)), Ok((true, "24 of 32 calls went to A: 75 percent")));
-        check(400, &Predicate::Arrivals(node_gauge("A", 61)), {
+        check(400, &Predicate::CallShare(node_gauge("A", 75)), Ok((true, "24 of 32 calls went to A: 75 percent")));
+        check(400, &Predicate::CallsReceived(node_gauge("A", 61)), {
             Ok((false, "24 calls to A for 40 requests: 60 per hundred"))
         });
         check(400, &Predicate::Utilisation(node_gauge("B", 50)), Ok((true, "B was busy for 50 percent of the time")));
-        check(400, &Predicate::Queued(node_gauge("B", 3)), Ok((false, "up to 2 requests waited at B")));
-        check(400, &Predicate::Queued(node_gauge("C", 3)), Err("there is no node C"));
+        check(400, &Predicate::PeakQueueLength(node_gauge("B", 3)), Ok((false, "up to 2 requests waited at B")));
+        check(400, &Predicate::PeakQueueLength(node_gauge("C", 3)), Err("there is no node C"));
     }
 
     #[test]
     fn request_rate_extra_calls_and_latency_are_computed_from_the_windows() {
-        check(400, &Predicate::Offered(gauge(None, 400, 100)), Ok((true, "100 requests a second")));
-        check(400, &Predicate::Extra(gauge(None, 400, 11)), {
+        check(400, &Predicate::OfferedLoad(gauge(None, 400, 100)), Ok((true, "100 requests a second")));
+        check(400, &Predicate::ExtraCalls(gauge(None, 400, 11)), {
             Ok((false, "4 extra calls for 40 requests: 10 per hundred"))
         });
         let latency = |at_most| Predicate::Latency {

@@ -18,32 +18,32 @@ pub(super) struct RequiredFacts {
 impl RequiredFacts {
     pub(super) fn add(&mut self, predicate: &Predicate) {
         match predicate {
-            Predicate::Tells { words, .. } => self.quotes.push(words.clone()),
-            Predicate::Headline(_) => self.needs_headline = true,
+            Predicate::EventCount { words, .. } => self.quotes.push(words.clone()),
+            Predicate::HeadlineContains(_) => self.needs_headline = true,
             Predicate::Oversold(key) => self.stock_keys.push(key.clone()),
             Predicate::Goodput(_)
-            | Predicate::Offered(_)
-            | Predicate::Extra(_)
+            | Predicate::OfferedLoad(_)
+            | Predicate::ExtraCalls(_)
             | Predicate::Latency { .. }
-            | Predicate::Share(_)
-            | Predicate::Arrivals(_)
+            | Predicate::CallShare(_)
+            | Predicate::CallsReceived(_)
             | Predicate::Utilisation(_)
-            | Predicate::Queued(_) => self.needs_metrics = true,
+            | Predicate::PeakQueueLength(_) => self.needs_metrics = true,
             Predicate::Linearizable(_) => self.levels.push(Level::Linearizable),
             // Linearizability implies every other model, and is quick to check.
             Predicate::Consistent { model, .. } => self.levels.extend([Level::Linearizable, *model]),
             Predicate::All(inner) | Predicate::Any(inner) => inner.iter().for_each(|operand| self.add(operand)),
             Predicate::Not(inner) => self.add(inner),
             Predicate::LeaderIn(_)
-            | Predicate::Leaders(_)
+            | Predicate::LeaderCount(_)
             | Predicate::Epoch { .. }
             | Predicate::EpochAtLeast { .. }
-            | Predicate::Plays { .. }
-            | Predicate::Settled { .. }
-            | Predicate::Unsettled { .. }
+            | Predicate::HasRole { .. }
+            | Predicate::CommittedAtLeast { .. }
+            | Predicate::UncommittedAtLeast { .. }
             | Predicate::Acknowledged(_)
-            | Predicate::AcknowledgedAmid { .. }
-            | Predicate::Waits { .. }
+            | Predicate::AcknowledgedWithLeaders { .. }
+            | Predicate::ClientWaiting { .. }
             | Predicate::LeadersAtOnce { .. }
             | Predicate::NoLeaderFor(_)
             | Predicate::ElectionsAtMost(_)
@@ -51,22 +51,22 @@ impl RequiredFacts {
             | Predicate::CrashesAtMost(_)
             | Predicate::PromisesHold(_)
             | Predicate::NoAcknowledgedWriteLost(_)
-            | Predicate::SettledIs { .. }
-            | Predicate::Log { .. }
+            | Predicate::CommitIndex { .. }
+            | Predicate::LogTerms { .. }
             | Predicate::SameLog(_)
-            | Predicate::Shows { .. }
-            | Predicate::ReadGave { .. }
-            | Predicate::Available { .. }
+            | Predicate::InspectorRow { .. }
+            | Predicate::LastRead { .. }
+            | Predicate::CommitAvailability { .. }
             | Predicate::NoCommitFor(_)
-            | Predicate::Breaks(_)
-            | Predicate::Success { .. }
-            | Predicate::Effects { .. }
+            | Predicate::InvariantViolated(_)
+            | Predicate::SuccessRate { .. }
+            | Predicate::TimesAppended { .. }
             | Predicate::FaultsOnlyOn(_)
             | Predicate::MajorityLinked(_)
             | Predicate::SkewAtMost(_)
-            | Predicate::Answered { .. }
+            | Predicate::AnswerRate { .. }
             | Predicate::Figure { .. }
-            | Predicate::Took { .. } => {}
+            | Predicate::OpLatency { .. } => {}
         }
     }
 }

@@ -30,16 +30,16 @@ impl fmt::Display for Predicate {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             Self::LeaderIn(on) => write!(f, "one of {} leads", on.join(", ")),
-            Self::Leaders(count) => {
+            Self::LeaderCount(count) => {
                 write!(f, "{} at this moment", format_count(u64::from(*count), "leader", "leaders"))
             }
             Self::Epoch { node, is } => write!(f, "{node} is in epoch {is}"),
             Self::EpochAtLeast { node, at_least } => write!(f, "{node} is in epoch {at_least} or later"),
-            Self::Plays { node, part } => write!(f, "{node} {part}"),
-            Self::Settled { on, at_least } => {
+            Self::HasRole { node, role } => write!(f, "{node} {role}"),
+            Self::CommittedAtLeast { on, at_least } => {
                 write!(f, "{} known to be committed on each of {}", format_min_entries(*at_least), on.join(", "))
             }
-            Self::Unsettled { on, at_least } => {
+            Self::UncommittedAtLeast { on, at_least } => {
                 write!(
                     f,
                     "{} held but not known to be committed on each of {}",
@@ -47,55 +47,55 @@ impl fmt::Display for Predicate {
                     on.join(", ")
                 )
             }
-            Self::SettledIs { on, is } => {
+            Self::CommitIndex { on, is } => {
                 let entries = format_count(*is, "entry", "entries");
                 write!(f, "exactly {entries} known to be committed on each of {}", on.join(", "))
             }
-            Self::Log { node, terms } => write!(f, "{node}'s log has epochs {}", format_numbers(terms)),
+            Self::LogTerms { node, terms } => write!(f, "{node}'s log has epochs {}", format_numbers(terms)),
             Self::SameLog(on) => write!(f, "{} have the same log", on.join(", ")),
-            Self::Shows { node, row, is } => f.write_str(&describe_row(node, row, is)),
-            Self::ReadGave { client, key, value } if value.as_deref() == Some("") => {
+            Self::InspectorRow { node, row, is } => f.write_str(&describe_row(node, row, is)),
+            Self::LastRead { client, key, value } if value.as_deref() == Some("") => {
                 write!(f, "{client}'s last read of {key} gave empty text (for no value at all, leave `value` out)")
             }
-            Self::ReadGave { client, key, value } => {
+            Self::LastRead { client, key, value } => {
                 write!(f, "{client}'s last read of {key} gave {}", value.as_deref().unwrap_or("nothing"))
             }
-            Self::Tells { words, since, at_least, at_most } => {
+            Self::EventCount { words, since, at_least, at_most } => {
                 write_bounds(f, at_least.map(u64::from).or(at_most.is_none().then_some(1)), at_most.map(u64::from))?;
                 write!(f, " events that mention \"{}\"", words.join("\" and \""))?;
                 since.map_or(Ok(()), |since| write!(f, " since {}", since.0))
             }
-            Self::Available { since, each, at_least, at_most } => {
+            Self::CommitAvailability { since, interval, at_least, at_most } => {
                 write_bounds(f, at_least.map(u64::from), at_most.map(u64::from))?;
-                write!(f, " percent of each {} since {} with a commit", each.0, since.0)
+                write!(f, " percent of each {} since {} with a commit", interval.0, since.0)
             }
             Self::Figure { name, at_least, at_most } => {
                 write!(f, "{name}: ")?;
                 write_bounds(f, at_least.map(u64::from), at_most.map(u64::from))
             }
             Self::Oversold(key) => write!(f, "{key} is oversold"),
-            Self::Headline(words) => write!(f, "the headline says \"{words}\""),
+            Self::HeadlineContains(words) => write!(f, "the headline says \"{words}\""),
             Self::NoCommitFor(duration) => write!(f, "no commit for {}", duration.0),
-            Self::Answered { since, to, key, at_least, at_most } => {
+            Self::AnswerRate { since, to, key, at_least, at_most } => {
                 write_bounds(f, at_least.map(u64::from), at_most.map(u64::from))?;
                 let key = key.as_deref().unwrap_or("any key");
                 write!(f, " percent of the operations on {key} from {} to {} answered", since.0, to.0)
             }
-            Self::Took { percent, since, of: filter, at_least, at_most } => {
+            Self::OpLatency { percentile, since, filter, at_least, at_most } => {
                 let operations = match filter {
                     None => "operations",
                     Some(OpFilter::Reads) => "reads",
                     Some(OpFilter::Writes) => "writes",
                 };
-                write!(f, "{percent} percent of the {operations} since {} answered within", since.0)?;
+                write!(f, "{percentile} percent of the {operations} since {} answered within", since.0)?;
                 at_least.map_or(Ok(()), |min| write!(f, " no less than {}", min.0))?;
                 at_most.map_or(Ok(()), |max| write!(f, " {} at most", max.0))
             }
             Self::Acknowledged(count) => write!(f, "{count} or more operations acknowledged"),
-            Self::AcknowledgedAmid { leaders, at_least } => {
+            Self::AcknowledgedWithLeaders { leaders, at_least } => {
                 write!(f, "{at_least} or more operations acknowledged while {leaders} or more nodes lead")
             }
-            Self::Waits { client, duration } => write!(f, "{client} has waited for {} or longer", duration.0),
+            Self::ClientWaiting { client, duration } => write!(f, "{client} has waited for {} or longer", duration.0),
             Self::LeadersAtOnce { count, duration } => write!(f, "{count} or more leaders at once for {}", duration.0),
             Self::NoLeaderFor(duration) => write!(f, "no leader for {}", duration.0),
             Self::ElectionsAtMost(count) => write!(f, "{count} or fewer epochs with a leader"),
@@ -105,10 +105,10 @@ impl fmt::Display for Predicate {
             Self::MajorityLinked(false) => f.write_str("nobody can reach a majority"),
             Self::PromisesHold(true) => f.write_str("every promise holds"),
             Self::PromisesHold(false) => f.write_str("a promise is broken"),
-            Self::Breaks(promise) => write!(f, "the promise “{promise}” is broken"),
+            Self::InvariantViolated(promise) => write!(f, "the promise “{promise}” is broken"),
             Self::Goodput(gauge) => write_gauge(f, *gauge, "percent of the requests answered in time"),
-            Self::Offered(gauge) => write_gauge(f, *gauge, "requests a second"),
-            Self::Extra(gauge) => write_gauge(f, *gauge, "extra calls per hundred requests"),
+            Self::OfferedLoad(gauge) => write_gauge(f, *gauge, "requests a second"),
+            Self::ExtraCalls(gauge) => write_gauge(f, *gauge, "extra calls per hundred requests"),
             Self::Latency { percentile, since, duration, at_least, at_most } => {
                 write!(f, "{percentile} percent of the requests ended within ")?;
                 match (at_least, at_most) {
@@ -119,22 +119,22 @@ impl fmt::Display for Predicate {
                 }
                 write!(f, " {}", Period { since: *since, duration: *duration })
             }
-            Self::Share(gauge) => write_gauge(f, gauge.gauge(), &format!("percent of the calls to {}", gauge.node)),
-            Self::Arrivals(gauge) => {
+            Self::CallShare(gauge) => write_gauge(f, gauge.gauge(), &format!("percent of the calls to {}", gauge.node)),
+            Self::CallsReceived(gauge) => {
                 write_gauge(f, gauge.gauge(), &format!("calls to {} per hundred requests", gauge.node))
             }
             Self::Utilisation(gauge) => {
                 write_gauge(f, gauge.gauge(), &format!("percent utilisation of {}", gauge.node))
             }
-            Self::Queued(gauge) => {
+            Self::PeakQueueLength(gauge) => {
                 write_gauge(f, gauge.gauge(), &format!("requests waiting at {} at most", gauge.node))
             }
-            Self::Success { duration, client, at_least, at_most } => {
+            Self::SuccessRate { duration, client, at_least, at_most } => {
                 write_bounds(f, at_least.map(u64::from), at_most.map(u64::from))?;
                 write!(f, " percent of the requests in the last {} succeeded", duration.0)?;
                 client.as_ref().map_or(Ok(()), |client| write!(f, " for {client}"))
             }
-            Self::Effects { client, at_least } => {
+            Self::TimesAppended { client, at_least } => {
                 write!(f, "an operation of {client} took effect {at_least} times or more")
             }
             Self::FaultsOnlyOn(on) => write!(f, "faults only on {}", on.join(", ")),
@@ -153,9 +153,9 @@ impl fmt::Display for Predicate {
 impl fmt::Display for ClaimedRole {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.write_str(match self {
-            Self::Follows => "follows",
-            Self::Asks => "asks to lead",
-            Self::Leads => "leads",
+            Self::Follower => "follows",
+            Self::Candidate => "asks to lead",
+            Self::Leader => "leads",
         })
     }
 }

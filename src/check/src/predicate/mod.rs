@@ -1,7 +1,7 @@
 //! The language of claims and challenge goals.
 //!
-//! Variants and fields are named after their keys in lab files, as in `that = { leader_in = ["C", "D", "E"] }`. Nodes
-//! and clients go by their names in the scenario.
+//! The serde names are the keys in lab files, as in `that = { leader_in = ["C", "D", "E"] }`, so they must not change.
+//! Nodes and clients go by their names in the scenario.
 
 mod display;
 mod names;
@@ -23,23 +23,33 @@ pub enum Predicate {
     /// One of these nodes is a running leader.
     LeaderIn(Vec<String>),
     /// Exactly this many running nodes consider themselves leader.
-    Leaders(u32),
+    #[serde(rename = "leaders")]
+    LeaderCount(u32),
     /// The node is in exactly this epoch (in Raft, term).
     Epoch { node: String, is: u64 },
     /// The node is in this epoch or a later one.
     EpochAtLeast { node: String, at_least: u64 },
     /// The node is running and has this role.
-    Plays { node: String, part: ClaimedRole },
+    #[serde(rename = "plays")]
+    HasRole {
+        node: String,
+        #[serde(rename = "part")]
+        role: ClaimedRole,
+    },
     /// Each of these nodes knows at least this many log entries to be committed.
-    Settled { on: Vec<String>, at_least: u64 },
+    #[serde(rename = "settled")]
+    CommittedAtLeast { on: Vec<String>, at_least: u64 },
     /// Each of these nodes has at least this many log entries that it doesn't know to be committed.
-    Unsettled { on: Vec<String>, at_least: u64 },
+    #[serde(rename = "unsettled")]
+    UncommittedAtLeast { on: Vec<String>, at_least: u64 },
     /// At least this many client operations have been acknowledged.
     Acknowledged(u32),
     /// At least this many operations were acknowledged while there were `leaders` or more leaders.
-    AcknowledgedAmid { leaders: u32, at_least: u32 },
+    #[serde(rename = "acknowledged_amid")]
+    AcknowledgedWithLeaders { leaders: u32, at_least: u32 },
     /// The client has been waiting for an answer for at least this long.
-    Waits {
+    #[serde(rename = "waits")]
+    ClientWaiting {
         client: String,
         #[serde(rename = "for")]
         duration: SpanText,
@@ -73,14 +83,17 @@ pub enum Predicate {
     /// This is known not to hold.
     Not(#[serde(deserialize_with = "deserialize_nested")] Box<Predicate>),
     /// Each of these nodes has exactly this commit index.
-    SettledIs { on: Vec<String>, is: u64 },
+    #[serde(rename = "settled_is")]
+    CommitIndex { on: Vec<String>, is: u64 },
     /// The node's log entries have exactly these epochs, oldest first. It never holds for a log with more than
     /// [`model::view::LOG_CELLS_SHOWN`] entries.
-    Log { node: String, terms: Vec<u64> },
+    #[serde(rename = "log")]
+    LogTerms { node: String, terms: Vec<u64> },
     /// These nodes' logs end at the same index, and agree as far back as their views go.
     SameLog(Vec<String>),
     /// A row in the node's inspector has exactly this text.
-    Shows {
+    #[serde(rename = "shows")]
+    InspectorRow {
         node: String,
         /// The row's name, such as `commitIndex`.
         row: String,
@@ -88,25 +101,31 @@ pub enum Predicate {
         is: String,
     },
     /// The client's last answered read of the key returned this value; `None` if the key had no value.
-    ReadGave { client: String, key: String, value: Option<String> },
+    #[serde(rename = "read_gave")]
+    LastRead { client: String, key: String, value: Option<String> },
     /// The number of events whose description contains all of `words` is within the bounds. Without bounds, there must
     /// be at least one.
-    Tells { words: Vec<String>, since: Option<SpanText>, at_least: Option<u32>, at_most: Option<u32> },
+    #[serde(rename = "tells")]
+    EventCount { words: Vec<String>, since: Option<SpanText>, at_least: Option<u32>, at_most: Option<u32> },
     /// The percentage of intervals from `since` until now that contain a commit is within the bounds.
-    Available {
+    #[serde(rename = "available")]
+    CommitAvailability {
         since: SpanText,
-        /// The length of an interval. Must not be zero.
-        each: SpanText,
+        /// Must not be zero.
+        #[serde(rename = "each")]
+        interval: SpanText,
         at_least: Option<u8>,
         at_most: Option<u8>,
     },
     /// There has been a period of this length in which no commit index advanced.
     NoCommitFor(SpanText),
     /// The invariant with this name, such as `Election safety`, has been violated.
-    Breaks(String),
+    #[serde(rename = "breaks")]
+    InvariantViolated(String),
     /// The percentage of recently completed operations that neither failed nor timed out is within the bounds. Unknown
     /// if none completed, or if the run hasn't lasted for `duration` yet.
-    Success {
+    #[serde(rename = "success")]
+    SuccessRate {
         #[serde(rename = "for")]
         duration: SpanText,
         /// `None` counts all clients.
@@ -115,15 +134,18 @@ pub enum Predicate {
         at_most: Option<u8>,
     },
     /// One of the client's operations has been appended to a log at least this many times.
-    Effects { client: String, at_least: u32 },
+    #[serde(rename = "effects")]
+    TimesAppended { client: String, at_least: u32 },
     /// Every fault so far hit one of these nodes or cut one of their links.
     FaultsOnlyOn(Vec<String>),
     /// Bounds the requests answered in time, as a percentage of those offered.
     Goodput(Gauge),
     /// Bounds the average number of requests offered per second.
-    Offered(Gauge),
+    #[serde(rename = "offered")]
+    OfferedLoad(Gauge),
     /// Bounds the retries and hedged calls per hundred requests offered.
-    Extra(Gauge),
+    #[serde(rename = "extra")]
+    ExtraCalls(Gauge),
     /// Bounds a latency percentile of the requests that were answered or abandoned in a period.
     Latency {
         percentile: u8,
@@ -135,13 +157,16 @@ pub enum Predicate {
         at_most: Option<SpanText>,
     },
     /// Bounds the calls to a node, as a percentage of the calls to its peer group.
-    Share(NodeGauge),
+    #[serde(rename = "share")]
+    CallShare(NodeGauge),
     /// Bounds the calls to a node per hundred requests offered.
-    Arrivals(NodeGauge),
+    #[serde(rename = "arrivals")]
+    CallsReceived(NodeGauge),
     /// Bounds a node's busy time, as a percentage of its capacity (time × concurrency limit).
     Utilisation(NodeGauge),
     /// Bounds a node's peak queue length.
-    Queued(NodeGauge),
+    #[serde(rename = "queued")]
+    PeakQueueLength(NodeGauge),
     /// Whether some running node is connected in both directions to a running majority (counting itself) and to all of
     /// its clients. Only cuts count, not loss or delay.
     MajorityLinked(bool),
@@ -149,7 +174,8 @@ pub enum Predicate {
     SkewAtMost(SpanText),
     /// Of the operations invoked in `since..to`, the percentage answered so far is within the bounds. Unknown before
     /// `to`.
-    Answered {
+    #[serde(rename = "answered")]
+    AnswerRate {
         since: SpanText,
         to: SpanText,
         /// `None` counts all keys.
@@ -159,15 +185,18 @@ pub enum Predicate {
     },
     /// Bounds a latency percentile of the answered operations that were invoked at or after `since`. Unknown if there
     /// are none.
-    Took {
-        /// The percentile: 50 for the median.
-        percent: u8,
+    #[serde(rename = "took")]
+    OpLatency {
+        /// For example, 50 for the median.
+        #[serde(rename = "percent")]
+        percentile: u8,
         since: SpanText,
-        of: Option<OpFilter>,
+        #[serde(rename = "of")]
+        filter: Option<OpFilter>,
         at_least: Option<SpanText>,
         at_most: Option<SpanText>,
     },
-    /// Whether the clients' history so far is linearizable. Unknown if it is longer than [`crate::clients::OPS_MAX`].
+    /// Whether the clients' history so far is linearizable. Unknown if its length exceeds [`crate::clients::OPS_MAX`].
     Linearizable(bool),
     /// Like [`Self::Linearizable`], for any consistency model.
     Consistent {
@@ -178,7 +207,8 @@ pub enum Predicate {
     /// The named figure in the protocol's summary, such as `Lamps given away`, is within the bounds.
     Figure { name: String, at_least: Option<u32>, at_most: Option<u32> },
     /// The generated sentence under the picture contains these words.
-    Headline(String),
+    #[serde(rename = "headline")]
+    HeadlineContains(String),
     /// Sales under this key, on all sides of a partition together, exceed the initial stock.
     Oversold(String),
 }
@@ -253,14 +283,16 @@ fn deserialize_nested<'de, D: serde::Deserializer<'de>, T: Deserialize<'de>>(des
     T::deserialize(deserializer)
 }
 
-/// The role that [`Predicate::Plays`] expects a node to have.
+/// The role that [`Predicate::HasRole`] expects a node to have.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum ClaimedRole {
-    Follows,
-    /// The node is a candidate.
-    Asks,
-    Leads,
+    #[serde(rename = "follows")]
+    Follower,
+    #[serde(rename = "asks")]
+    Candidate,
+    #[serde(rename = "leads")]
+    Leader,
 }
 
 /// One condition for passing a challenge.

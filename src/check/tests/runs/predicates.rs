@@ -48,17 +48,17 @@ fn leaders_are_listed_newest_term_first() {
     assert_finding(run, 100, &b_or_c_leads, false, "nobody leads");
     assert_finding(run, 1_000, &b_or_c_leads, false, "A leads in term 1");
     assert_finding(run, 2_000, &b_or_c_leads, true, "C leads in term 2; A leads in term 1");
-    assert_finding(run, 2_000, &Predicate::Leaders(2), true, "C leads in term 2; A leads in term 1");
-    assert_finding(run, 4_000, &Predicate::Leaders(2), false, "C leads in term 2");
+    assert_finding(run, 2_000, &Predicate::LeaderCount(2), true, "C leads in term 2; A leads in term 1");
+    assert_finding(run, 4_000, &Predicate::LeaderCount(2), false, "C leads in term 2");
 }
 
 #[test]
 fn a_node_is_checked_by_role_and_epoch() {
     let run = &mut FakeRun::default();
-    let leads = Predicate::Plays { node: "A".into(), part: ClaimedRole::Leads };
+    let leads = Predicate::HasRole { node: "A".into(), role: ClaimedRole::Leader };
     assert_finding(run, 1_000, &leads, true, "A leads in term 1");
     assert_finding(run, 4_000, &leads, false, "A follows in term 2");
-    let follows = Predicate::Plays { node: "B".into(), part: ClaimedRole::Follows };
+    let follows = Predicate::HasRole { node: "B".into(), role: ClaimedRole::Follower };
     assert_finding(run, 2_600, &follows, false, "B is down in term 1");
     assert_finding(run, 2_900, &follows, true, "B follows in term 1");
     assert_finding(run, 1_490, &Predicate::Epoch { node: "C".into(), is: 2 }, true, "C asks to lead in term 2");
@@ -134,13 +134,15 @@ fn a_crash_counts_although_the_node_is_up_again_at_the_same_moment() {
 fn entries_are_counted_on_each_node() {
     let run = &mut FakeRun::default();
     run.logs = [vec![("x = 1", true), ("x = 2", false)], vec![("x = 1", true)], vec![]];
-    let settled =
-        |on: &[&str], at_least| Predicate::Settled { on: on.iter().map(|&name| name.into()).collect(), at_least };
-    assert_finding(run, 100, &settled(&["A", "B"], 1), true, "entries known to be committed: 1 on A, 1 on B");
-    assert_finding(run, 100, &settled(&["A", "C"], 1), false, "entries known to be committed: 1 on A, 0 on C");
-    let unsettled = |on: &str, at_least| Predicate::Unsettled { on: vec![on.into()], at_least };
-    assert_finding(run, 100, &unsettled("A", 1), true, "entries not known to be committed: 1 on A");
-    assert_finding(run, 100, &unsettled("B", 1), false, "entries not known to be committed: 0 on B");
+    let committed = |on: &[&str], at_least| Predicate::CommittedAtLeast {
+        on: on.iter().map(|&name| name.into()).collect(),
+        at_least,
+    };
+    assert_finding(run, 100, &committed(&["A", "B"], 1), true, "entries known to be committed: 1 on A, 1 on B");
+    assert_finding(run, 100, &committed(&["A", "C"], 1), false, "entries known to be committed: 1 on A, 0 on C");
+    let uncommitted = |on: &str, at_least| Predicate::UncommittedAtLeast { on: vec![on.into()], at_least };
+    assert_finding(run, 100, &uncommitted("A", 1), true, "entries not known to be committed: 1 on A");
+    assert_finding(run, 100, &uncommitted("B", 1), false, "entries not known to be committed: 0 on B");
 }
 
 #[test]
@@ -148,7 +150,7 @@ fn logs_are_compared_by_their_entries() {
     let run = &mut FakeRun::default();
     run.logs =
         [vec![("x = 1", true), ("x = 2", false)], vec![("x = 1", true)], vec![("x = 1", true), ("x = 3", false)]];
-    let log = |node: &str, terms: &[u64]| Predicate::Log { node: node.into(), terms: terms.to_vec() };
+    let log = |node: &str, terms: &[u64]| Predicate::LogTerms { node: node.into(), terms: terms.to_vec() };
     assert_finding(run, 100, &log("A", &[1, 1]), true, "A's log has terms [1, 1]");
     assert_finding(run, 100, &log("A", &[1]), false, "A's log has terms [1, 1]");
     assert_finding(run, 100, &log("B", &[2]), false, "B's log has terms [1]");
@@ -164,7 +166,7 @@ fn logs_are_compared_by_their_entries() {
 fn a_log_longer_than_its_view_never_matches() {
     let run = &mut FakeRun::default();
     run.logs[0] = vec![("x = 1", true); LOG_CELLS_SHOWN as usize + 1];
-    let log = Predicate::Log { node: "A".into(), terms: vec![1; LOG_CELLS_SHOWN as usize] };
+    let log = Predicate::LogTerms { node: "A".into(), terms: vec![1; LOG_CELLS_SHOWN as usize] };
     assert!(!log.evaluate(&mut run.to_run(), ms(100)).holds);
 }
 
@@ -172,7 +174,7 @@ fn a_log_longer_than_its_view_never_matches() {
 fn a_commit_index_can_be_claimed_exactly() {
     let run = &mut FakeRun::default();
     run.logs = [vec![("x = 1", true), ("x = 2", true)], vec![("x = 1", true)], vec![]];
-    let is = |on: &[&str], is| Predicate::SettledIs { on: on.iter().map(|&name| name.into()).collect(), is };
+    let is = |on: &[&str], is| Predicate::CommitIndex { on: on.iter().map(|&name| name.into()).collect(), is };
     assert_finding(run, 100, &is(&["A"], 2), true, "entries known to be committed: 2 on A");
     assert_finding(run, 100, &is(&["A"], 1), false, "entries known to be committed: 2 on A");
     assert_finding(run, 100, &is(&["A", "B"], 2), false, "entries known to be committed: 2 on A, 1 on B");
@@ -191,7 +193,7 @@ fn an_inspector_row_is_compared_as_text() {
         value("voters", RowValue::Nodes(vec![ProcessId(0), ProcessId(2)])),
         value("matchIndex", RowValue::PerNode(vec![(ProcessId(1), 4), (ProcessId(2), 0)])),
     ];
-    let shows = |row: &str, is: &str| Predicate::Shows { node: "A".into(), row: row.into(), is: is.into() };
+    let shows = |row: &str, is: &str| Predicate::InspectorRow { node: "A".into(), row: row.into(), is: is.into() };
     assert_finding(run, 100, &shows("votedFor", "B"), true, "A's votedFor is B");
     assert_finding(run, 100, &shows("votedFor", "nobody"), false, "A's votedFor is B");
     assert_finding(run, 100, &shows("leader", "nobody"), true, "A's leader is nobody");
@@ -212,7 +214,7 @@ fn only_the_last_answered_read_counts() {
         op(3, read(), 1_300, Some((1_400, Outcome::Value(Some("7".into()))))),
         op(4, read(), 1_500, Some((1_600, Outcome::Unknown))),
     ];
-    let last_read = |value: Option<&str>| Predicate::ReadGave {
+    let last_read = |value: Option<&str>| Predicate::LastRead {
         client: "c1".into(),
         key: "x".into(),
         value: value.map(str::to_owned),
@@ -229,7 +231,7 @@ fn only_the_last_answered_read_counts() {
 #[test]
 fn events_are_counted_by_the_words_in_their_descriptions() {
     let run = &mut FakeRun::default();
-    let event_count = |words: &[&str], since: Option<u64>, at_least, at_most| Predicate::Tells {
+    let event_count = |words: &[&str], since: Option<u64>, at_least, at_most| Predicate::EventCount {
         words: words.iter().map(|&word| word.into()).collect(),
         since: since.map(span),
         at_least,
@@ -251,8 +253,13 @@ fn events_are_counted_by_the_words_in_their_descriptions() {
 fn availability_is_the_share_of_time_with_a_commit() {
     let run = &mut FakeRun::default();
     run.commits = vec![ms(1_000), ms(1_040), ms(1_150), ms(4_000)];
-    let available = |at_least, at_most| Predicate::Available { since: span(1_000), each: span(100), at_least, at_most };
-    let half = "a commit in 2 of 4 steps of 100 ms: 50 percent";
+    let available = |at_least, at_most| Predicate::CommitAvailability {
+        since: span(1_000),
+        interval: span(100),
+        at_least,
+        at_most,
+    };
+    let half = "a commit in 2 of 4 intervals of 100 ms: 50 percent";
     assert_finding(run, 1_400, &available(Some(50), None), true, half);
     assert_finding(run, 1_400, &available(Some(51), None), false, half);
     assert_finding(run, 1_400, &available(None, Some(49)), false, half);
@@ -275,10 +282,10 @@ fn only_answers_count_as_acknowledged() {
     assert_finding(run, 999, &Predicate::Acknowledged(1), false, "0 operations acknowledged");
     assert_finding(run, 1_000, &Predicate::Acknowledged(1), true, "1 operation acknowledged");
     assert_finding(run, 5_000, &Predicate::Acknowledged(3), false, "2 operations acknowledged");
-    let amid = Predicate::AcknowledgedAmid { leaders: 2, at_least: 1 };
-    assert_finding(run, 1_700, &amid, false, "0 operations with 2 or more leaders");
-    assert_finding(run, 1_900, &amid, true, "1 operation with 2 or more leaders");
-    let waits = Predicate::Waits { client: "c1".into(), duration: span(700) };
+    let with_two_leaders = Predicate::AcknowledgedWithLeaders { leaders: 2, at_least: 1 };
+    assert_finding(run, 1_700, &with_two_leaders, false, "0 operations with 2 or more leaders");
+    assert_finding(run, 1_900, &with_two_leaders, true, "1 operation with 2 or more leaders");
+    let waits = Predicate::ClientWaiting { client: "c1".into(), duration: span(700) };
     assert_finding(run, 1_900, &waits, false, "c1 isn't waiting");
     assert_finding(run, 2_699, &waits, false, "c1 has waited for an answer to x = 4 for 699 ms");
     assert_finding(run, 2_700, &waits, true, "c1 has waited for an answer to x = 4 for 700 ms");
@@ -292,7 +299,7 @@ fn a_broken_promise_counts_from_when_it_broke() {
     let description = "Election safety broke at 2000 ms: A and C both lead term 2";
     assert_finding(run, 2_000, &Predicate::PromisesHold(true), false, description);
     assert_finding(run, 2_000, &Predicate::PromisesHold(false), true, description);
-    let breaks = |name: &str| Predicate::Breaks(name.into());
+    let breaks = |name: &str| Predicate::InvariantViolated(name.into());
     assert_finding(run, 1_999, &breaks("Election safety"), false, "the promise “Election safety” still holds");
     assert_finding(run, 2_000, &breaks("Election safety"), true, description);
     assert_finding(run, 2_000, &breaks("Log matching"), false, "there is no promise Log matching");
@@ -355,7 +362,7 @@ fn an_acknowledged_write_is_looked_for_in_the_newest_leaders_log() {
 #[test]
 fn all_and_any_join_the_relevant_descriptions() {
     let run = &mut FakeRun::default();
-    let one_leader = Predicate::Leaders(1);
+    let one_leader = Predicate::LeaderCount(1);
     let one_election = Predicate::ElectionsAtMost(1);
     let description = "A leads in term 1; only term 1 had a leader";
     assert_finding(run, 1_000, &Predicate::All(vec![one_leader.clone(), one_election.clone()]), true, description);
@@ -374,7 +381,7 @@ fn all_and_any_join_the_relevant_descriptions() {
 fn reached_and_lost_goals_stay_decided_until_the_run_is_rewound() {
     let goals = [
         Goal::Reach(Predicate::LeaderIn(vec!["C".into()])),
-        Goal::Keep(Predicate::Plays { node: "A".into(), part: ClaimedRole::Follows }),
+        Goal::Keep(Predicate::HasRole { node: "A".into(), role: ClaimedRole::Follower }),
         Goal::Keep(Predicate::PromisesHold(true)),
     ];
     let mut run = FakeRun::default().to_run();
@@ -418,8 +425,9 @@ fn a_deadline_is_measured_by_the_share_that_met_it_even_among_other_goals() {
     run.history = [(1, 10), (2, 20), (3, 21), (4, 90)]
         .map(|(seq, took)| op(seq, put("1"), 100, Some((100 + took, Outcome::Written))))
         .into();
-    let took = Predicate::Took { percent: 75, since: span(0), of: None, at_least: None, at_most: Some(span(20)) };
-    assert_eq!(meter(run, 1_000, &took), Some((50, 75)));
+    let latency =
+        Predicate::OpLatency { percentile: 75, since: span(0), filter: None, at_least: None, at_most: Some(span(20)) };
+    assert_eq!(meter(run, 1_000, &latency), Some((50, 75)));
     let parts = vec![Predicate::NoCommitFor(span(2_000)), took];
     assert_eq!(meter(run, 1_000, &Predicate::All(parts.clone())), Some((50, 75)));
     assert_eq!(meter(run, 1_000, &Predicate::Any(parts)), None);

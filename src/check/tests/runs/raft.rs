@@ -29,11 +29,11 @@ fn assert_holds(run: &mut Run, at_ms: u64, predicate: &Predicate) {
 fn a_partitioned_leader_leads_until_it_learns_of_its_successor() {
     let mut run = partitioned_run();
     let two_leaders = |ms| Predicate::LeadersAtOnce { count: 2, duration: SpanText(Span::from_millis(ms)) };
-    assert_holds(&mut run, 2_900, &Predicate::Leaders(1));
+    assert_holds(&mut run, 2_900, &Predicate::LeaderCount(1));
     assert_holds(&mut run, 2_900, &Predicate::ElectionsAtMost(1));
-    assert_holds(&mut run, 9_900, &Predicate::Leaders(2));
+    assert_holds(&mut run, 9_900, &Predicate::LeaderCount(2));
     assert_holds(&mut run, 9_900, &Predicate::ElectionsAtLeast(2));
-    assert_holds(&mut run, 12_000, &Predicate::Leaders(1));
+    assert_holds(&mut run, 12_000, &Predicate::LeaderCount(1));
     assert_holds(&mut run, 30_000, &two_leaders(6_000));
     assert_holds(&mut run, 30_000, &Predicate::Not(Box::new(two_leaders(7_500))));
     assert_holds(&mut run, 30_000, &Predicate::PromisesHold(true));
@@ -43,7 +43,7 @@ fn a_partitioned_leader_leads_until_it_learns_of_its_successor() {
 fn going_back_in_time_changes_no_verdict() {
     let mut run = partitioned_run();
     let predicate = Predicate::All(vec![
-        Predicate::Leaders(2),
+        Predicate::LeaderCount(2),
         Predicate::LeadersAtOnce { count: 2, duration: SpanText(Span::from_secs(1)) },
         Predicate::NoAcknowledgedWriteLost(true),
         Predicate::Acknowledged(10),
@@ -85,7 +85,7 @@ fn a_challenge_is_passed_once_the_required_time_has_elapsed() {
 
 #[test]
 fn a_goal_counts_each_quoted_event_once_however_the_cursor_moves() {
-    let crashes = Predicate::Tells { words: vec!["crash".into()], since: None, at_least: Some(9), at_most: None };
+    let crashes = Predicate::EventCount { words: vec!["crash".into()], since: None, at_least: Some(9), at_most: None };
     let goals = [Goal::Reach(crashes.clone())];
     let mut run = partitioned_run();
     let mut progress = GoalProgress::new(&goals);

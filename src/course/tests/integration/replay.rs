@@ -47,7 +47,7 @@ fn a_false_claim_is_reported_with_its_line_and_the_actual_state() {
         _ => None,
     });
     let lab = lab.expect("the lab exists");
-    lab.claims = vec![Claim { at: Time(2_900_000), predicate: Predicate::Leaders(2), by_luck: false, line: 99 }];
+    lab.claims = vec![Claim { at: Time(2_900_000), predicate: Predicate::LeaderCount(2), by_luck: false, line: 99 }];
     let report = claims::replay(&course);
     let messages: Vec<String> = report.failures.iter().map(ToString::to_string).collect();
     let expected = "lab split: claimed at 2900 ms: 2 leaders at this moment; found: A leads in term 1";
@@ -137,7 +137,7 @@ fn a_challenge_that_is_unsolved_or_solves_itself_is_reported() {
     assert_eq!(failures.len(), 1, "{failures:?}");
     assert_eq!(failures[0].claimed, "that its solution reaches the goals");
     let challenge = block.lab.challenge.as_mut().expect("the lab has a challenge");
-    challenge.goals[0].goal = Goal::Reach(Predicate::Leaders(1));
+    challenge.goals[0].goal = Goal::Reach(Predicate::LeaderCount(1));
     let failures = claims::replay_lab("x.md", &block).failures;
     assert_eq!(failures.len(), 1, "{failures:?}");
     assert_eq!(failures[0].found, "the goals are reached by doing nothing");

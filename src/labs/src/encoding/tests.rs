@@ -54,7 +54,7 @@ fn example_lab() -> Lab {
                 text: "Two".into(),
                 goal: Goal::Reach(Predicate::All(vec![
                     Predicate::LeadersAtOnce { count: 2, duration: SpanText(Span::from_secs(5)) },
-                    Predicate::Not(Box::new(Predicate::Leaders(1))),
+                    Predicate::Not(Box::new(Predicate::LeaderCount(1))),
                 ])),
             }],
             fault_budget: 1,
@@ -294,7 +294,7 @@ fn a_lab_that_exceeds_a_limit_is_rejected() {
 #[test]
 fn deeply_nested_predicates_are_rejected_without_a_stack_overflow() {
     let mut deep = example_lab();
-    let mut predicate = Predicate::Leaders(1);
+    let mut predicate = Predicate::LeaderCount(1);
     for _ in 0..500 {
         predicate = Predicate::Not(Box::new(predicate));
     }

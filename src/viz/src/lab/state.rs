@@ -294,7 +294,7 @@ impl LabState {
     /// Returns the period whose requests the challenge judges, if it has one.
     pub(crate) fn judged_period(&self) -> Option<Range<Time>> {
         self.challenge()?.targets().find_map(|target| match target {
-            Predicate::Answered { since, to, .. } => Some(Time::ZERO + since.0..Time::ZERO + to.0),
+            Predicate::AnswerRate { since, to, .. } => Some(Time::ZERO + since.0..Time::ZERO + to.0),
             _ => None,
         })
     }

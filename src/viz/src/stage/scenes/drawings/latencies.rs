@@ -32,7 +32,7 @@ struct Request<'a> {
 /// Returns the response time that the lab's challenge asks for, if it does.
 fn response_time_goal(state: &LabState) -> Option<Span> {
     state.challenge()?.targets().find_map(|target| match target {
-        Predicate::Took { at_most, .. } => at_most.map(|limit| limit.0),
+        Predicate::OpLatency { at_most, .. } => at_most.map(|limit| limit.0),
         _ => None,
     })
 }

@@ -64,7 +64,7 @@ fn response_times_are_drawn_against_the_deadline_of_a_challenge() {
     state.seek(ms(900));
     assert!(!latencies::render_latency_bars(&state).0.contains("<line"));
     let (since, at_most) = (SpanText(Span::ZERO), Some(SpanText(Span::from_millis(20))));
-    let goal = Goal::Reach(Predicate::Took { percent: 50, since, of: None, at_least: None, at_most });
+    let goal = Goal::Reach(Predicate::OpLatency { percentile: 50, since, filter: None, at_least: None, at_most });
     state.start_challenge(Some(Challenge {
         goal: String::new(),
         goals: vec![NamedGoal { text: String::new(), goal }],
