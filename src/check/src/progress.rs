@@ -21,7 +21,7 @@ pub enum GoalState {
     Lost(Time),
 }
 
-/// The status of each goal on one branch of a run.
+/// The state of each goal on one branch of a run.
 ///
 /// Call [`Self::update`] whenever the cursor moves. Rewinding undoes later results, so a reader can go back and try
 /// something else. After switching to another branch, start with a new value.
@@ -38,7 +38,7 @@ impl Goal {
         }
     }
 
-    fn initial_status(&self) -> GoalState {
+    fn initial_state(&self) -> GoalState {
         match self {
             Self::Reach(_) => GoalState::Open,
             Self::Keep(_) => GoalState::Kept,
@@ -48,7 +48,7 @@ impl Goal {
 
 impl GoalProgress {
     pub fn new<'g>(goals: impl IntoIterator<Item = &'g Goal>) -> Self {
-        let goals = goals.into_iter().map(|goal| (goal.initial_status(), None)).collect();
+        let goals = goals.into_iter().map(|goal| (goal.initial_state(), None)).collect();
         Self { goals, quoted_events: QuotedEvents::default() }
     }
 
@@ -57,15 +57,15 @@ impl GoalProgress {
         let predicates = goals.clone().into_iter().map(Goal::predicate);
         let facts = Facts::gather(run, predicates, mem::take(&mut self.quoted_events));
         let at = facts.at();
-        for ((status, latest_finding), goal) in self.goals.iter_mut().zip(goals) {
-            if matches!(status, GoalState::Reached(decided_at) | GoalState::Lost(decided_at) if *decided_at > at) {
-                *status = goal.initial_status();
+        for ((state, latest_finding), goal) in self.goals.iter_mut().zip(goals) {
+            if matches!(state, GoalState::Reached(decided_at) | GoalState::Lost(decided_at) if *decided_at > at) {
+                *state = goal.initial_state();
             }
-            if matches!(status, GoalState::Reached(_) | GoalState::Lost(_)) {
+            if matches!(state, GoalState::Reached(_) | GoalState::Lost(_)) {
                 continue;
             }
             let finding = facts.evaluate(goal.predicate());
-            *status = match (goal, finding.holds) {
+            *state = match (goal, finding.holds) {
                 (Goal::Reach(_), true) => GoalState::Reached(at),
                 (Goal::Reach(_), false) => GoalState::Open,
                 (Goal::Keep(_), false) if finding.is_known => GoalState::Lost(at),
@@ -76,7 +76,7 @@ impl GoalProgress {
         self.quoted_events = facts.quoted_events;
     }
 
-    /// Returns each goal's status and its latest finding, which is `None` before the first update.
+    /// Returns each goal's state and its latest finding, which is `None` before the first update.
     pub fn goals(&self) -> &[(GoalState, Option<Finding>)] {
         &self.goals
     }
@@ -84,8 +84,8 @@ impl GoalProgress {
     /// Whether every `Reach` goal is reached and every `Keep` goal is known to hold. At least one must be reached.
     pub fn is_passed(&self) -> bool {
         let mut has_reached_any = false;
-        for (status, finding) in &self.goals {
-            match status {
+        for (state, finding) in &self.goals {
+            match state {
                 GoalState::Open | GoalState::Lost(_) => return false,
                 GoalState::Kept if finding.as_ref().is_some_and(|finding| !finding.is_known) => return false,
                 GoalState::Reached(_) => has_reached_any = true,
@@ -97,6 +97,6 @@ impl GoalProgress {
 
     /// Whether a `Keep` goal has failed, so that the reader has to rewind.
     pub fn is_lost(&self) -> bool {
-        self.goals.iter().any(|(status, _)| matches!(status, GoalState::Lost(_)))
+        self.goals.iter().any(|(state, _)| matches!(state, GoalState::Lost(_)))
     }
 }

@@ -50,7 +50,8 @@ impl Facts {
             let peer_count =
                 links().filter(|link| is_intact(link) && is_running_node(link.a) && is_running_node(link.b)).count();
             let reaches_clients = links().all(|link| is_intact(link) || !is_client_link(link));
-            is_running_node(node.id) && reaches_clients && 2 * (1 + peer_count) > nodes.len()
+            let reaches_majority = 1 + peer_count > nodes.len() / 2;
+            is_running_node(node.id) && reaches_clients && reaches_majority
         });
         let name = connected_node.map_or("nobody", |node| &node.name);
         Finding::new(connected_node.is_some() == expected, format!("{name} can reach a majority"))

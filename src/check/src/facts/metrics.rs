@@ -30,7 +30,8 @@ pub(super) fn evaluate(
         }
         Predicate::OfferedLoad(gauge) => {
             let offered = count_requests(system_windows(metrics, at, gauge.since, gauge.duration)?);
-            let rate = offered.saturating_mul(1_000_000) / gauge.duration.0.0.max(1);
+            let SpanText(Span(duration_us)) = gauge.duration;
+            let rate = offered.saturating_mul(Span::from_secs(1).0) / duration_us.max(1);
             Ok(check_bounds(Unit::Count, rate, *gauge, |rate| format!("{rate} requests a second")))
         }
         Predicate::ExtraCalls(gauge) => {

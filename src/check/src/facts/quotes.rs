@@ -18,7 +18,7 @@ impl QuotedEvents {
         if quotes.is_empty() {
             return;
         }
-        // The last moment is read again, because the reader may have acted in it since.
+        // The last moment is read again, because the reader may have added an action at that time.
         let from = self.read_until.min(run.cursor_time());
         let until = run.cursor_time();
         self.events.retain(|event| event.at < from);
@@ -27,7 +27,7 @@ impl QuotedEvents {
         self.read_until = until;
     }
 
-    /// Returns the events that match one of those quotes, in order.
+    /// Returns the events that match one of the quotes passed to [`Self::update`], in order.
     pub(super) fn matching(&self, quote: &[String]) -> impl Iterator<Item = &EventView> {
         self.events.iter().filter(|event| matches(event, quote))
     }

@@ -187,8 +187,11 @@ pub fn without_readers_faults(scenario: &Scenario) -> Vec<Scheduled> {
                 Action::Partition { .. } | Action::PartitionOneWay { .. } | Action::Isolate(_) | Action::Cut { .. },
                 Action::Heal { .. },
             ) => true,
-            // With a server count of 0, any healing action matches a fault that targets a role.
-            (fault, _) => !fault.is_healed_by(&[], 1) && fault.is_healed_by(slice::from_ref(scheduled), 0),
+            (fault, _) => {
+                let needs_healing = !fault.is_healed_by(&[], 1);
+                // With a server count of 0, any healing action matches a fault that targets a role.
+                needs_healing && fault.is_healed_by(slice::from_ref(scheduled), 0)
+            }
         };
         if scheduled.by == Initiator::Lesson
             || matches!(scheduled.action, Action::Request { .. })

@@ -43,9 +43,11 @@ impl RngStream {
         items[usize::try_from(index).expect("an index fits in a usize")]
     }
 
-    /// Returns a duration from 5 ms to 10 s, with each doubling equally likely.
+    /// Returns a duration from 5 ms to about 10 s, with each doubling equally likely.
     pub(super) fn fault_duration(&mut self) -> Span {
-        let min_us = 5_000_u64 << self.below(11);
+        const SHORTEST_US: u64 = 5_000;
+        const DOUBLINGS: u64 = 11;
+        let min_us = SHORTEST_US << self.below(DOUBLINGS);
         Span(self.in_range(min_us, 2 * min_us))
     }
 

@@ -96,15 +96,9 @@ impl LabPromise {
             }
             quoted_events = facts.quoted_events;
         }
-        let simulated = run.cursor_time();
-        let stopped = undecided_reason.map(|reason| EarlyStop { at: simulated, reason });
-        Ok(RunVerdict {
-            broken,
-            replay_scenario: None,
-            stopped,
-            simulated_until: simulated,
-            event_count: event_count(&run),
-        })
+        let simulated_until = run.cursor_time();
+        let stopped = undecided_reason.map(|reason| EarlyStop { at: simulated_until, reason });
+        Ok(RunVerdict { broken, replay_scenario: None, stopped, simulated_until, event_count: event_count(&run) })
     }
 
     /// Returns the times at which the predicate must hold. A fault that is never healed suspends the promise only for
@@ -130,8 +124,11 @@ impl LabPromise {
 
 /// Rescans the interval before a failure in finer steps, so that the lab opens while the cause is still visible.
 fn first_failure_before(run: &mut Run, predicate: &Predicate, end: Time) -> Option<(Time, String)> {
-    let start = end.0.saturating_sub(1) / POLL_INTERVAL.0 * POLL_INTERVAL.0;
-    (1..10).map(|tenth| Time(start + tenth * POLL_INTERVAL.0 / 10)).take_while(|at| *at < end).find_map(|at| {
+    const STEP_COUNT: u64 = 10;
+    let step_us = POLL_INTERVAL.0 / STEP_COUNT;
+    let earlier_poll_count = end.0.saturating_sub(1) / POLL_INTERVAL.0;
+    let previous_poll_us = earlier_poll_count * POLL_INTERVAL.0;
+    (1..STEP_COUNT).map(|step| Time(previous_poll_us + step * step_us)).take_while(|at| *at < end).find_map(|at| {
         run.seek(at);
         let facts = Facts::gather(run, [predicate], QuotedEvents::default());
         let finding = facts.evaluate(predicate);

@@ -155,8 +155,8 @@ fn check_leader_and_reads(
     }
 }
 
-/// Returns the time that a client may need to try every server, if some are non-members that can't redirect it. It
-/// waits a quarter of its timeout for each.
+/// Returns the time that a client may need to try every server, if some are non-members that can't redirect it. The
+/// client waits a quarter of its timeout for each.
 fn member_search_time(scenario: &Scenario, client: ProcessId) -> Span {
     let is_membership_change =
         |scheduled: &Scheduled| matches!(&scheduled.action, Action::Request { op, .. } if changes_voters(op));
@@ -173,7 +173,10 @@ fn member_search_time(scenario: &Scenario, client: ProcessId) -> Span {
 /// Reads every key with an acknowledged write, retrying after timeouts. Returns the first key that is still unanswered
 /// at `deadline`.
 fn find_unreadable_key(run: &mut Run, client: ProcessId, deadline: Time) -> Option<String> {
+    const POLL_COUNT: u64 = 8;
     let first_read_at = run.cursor_time();
+    // The extra microsecond keeps the interval above zero.
+    let poll_interval = Span(deadline.since(first_read_at).0 / POLL_COUNT + 1);
     let mut history = run.op_history();
     // All reads can be sent at once, because a hunt uses fewer keys than a client can queue requests.
     let mut keys: Vec<(String, usize)> = written_keys(&history).into_iter().map(|key| (key, 0)).collect();
@@ -189,7 +192,7 @@ fn find_unreadable_key(run: &mut Run, client: ProcessId, deadline: Time) -> Opti
             }
         }
         let before = run.cursor_time();
-        run.seek((before + Span(deadline.since(first_read_at).0 / 8 + 1)).min(deadline));
+        run.seek((before + poll_interval).min(deadline));
         if run.cursor_time() == before {
             // The run has hit a limit.
             break;

@@ -12,6 +12,11 @@ use crate::hunt::rng::RngStream;
 
 /// The largest drift of a `WildDrift` fault: 20%.
 const WILD_DRIFT_PPM: u64 = 200_000;
+const CLOCK_STEP_MAX: Span = Span::from_secs(10);
+const SLOW_MS_PER_INPUT_MAX: u64 = 100;
+const TORN_WRITES_KEPT_MAX: u64 = 3;
+/// The highest index that a fault picks among the matching messages in flight.
+const MESSAGE_INDEX_MAX: u64 = 7;
 
 /// The keys of random requests. They overlap with the keys that clients write unprompted.
 const KEYS: [&str; 3] = ["x", "y", "z"];
@@ -56,7 +61,7 @@ impl FaultGenerator<'_> {
             }
             FaultKind::Torn => {
                 let target = self.pick_target();
-                let kept_writes = u32::try_from(self.rng.below(4)).unwrap_or(0);
+                let kept_writes = u32::try_from(self.rng.in_range(0, TORN_WRITES_KEPT_MAX)).unwrap_or(0);
                 Fault::new(
                     Action::CrashTorn { target: target.clone(), kept_writes },
                     self.heal_target(&target, Action::Restart),
@@ -68,7 +73,7 @@ impl FaultGenerator<'_> {
             }
             FaultKind::Slow => {
                 let target = self.pick_target();
-                let ms_per_input = u16::try_from(self.rng.in_range(1, 100)).unwrap_or(1);
+                let ms_per_input = u16::try_from(self.rng.in_range(1, SLOW_MS_PER_INPUT_MAX)).unwrap_or(1);
                 let heal_actions = self.heal_target(&target, |target| Action::Slow { target, ms_per_input: 0 });
                 Fault::new(Action::Slow { target, ms_per_input }, heal_actions)
             }
@@ -76,7 +81,7 @@ impl FaultGenerator<'_> {
             FaultKind::Drift => self.drift(u64::from(self.params.drift_bound_ppm / 2)),
             FaultKind::WildDrift => self.drift(WILD_DRIFT_PPM),
             FaultKind::Step => {
-                let us = i64::try_from(self.rng.in_range(1, 10_000_000)).unwrap_or(1);
+                let us = i64::try_from(self.rng.in_range(1, CLOCK_STEP_MAX.0)).unwrap_or(1);
                 let us = if self.rng.one_in(2) { us } else { -us };
                 Fault::one_shot(Action::SetClock { target: self.pick_target(), change: ClockChange::Step(us) })
             }
@@ -184,6 +189,7 @@ impl FaultGenerator<'_> {
 
     fn shape_links(&mut self) -> Fault {
         let rng = &mut *self.rng;
+        // Half of these faults change the latency: to a long tail of up to 2 s, or to a range of up to 400 ms.
         let latency = match rng.below(4) {
             0 => Some(Latency::LongTail {
                 usual: Span(rng.in_range(1_000, 20_000)),
@@ -198,6 +204,7 @@ impl FaultGenerator<'_> {
         if change == LinkOverride::default() {
             return Fault::default();
         }
+        // Apply the change to all links, to one server's links, or to a single link.
         let (from, to) = match self.rng.below(3) {
             0 => (None, None),
             1 => (Some(Target::Process(self.pick_server())), None),
@@ -213,7 +220,12 @@ impl FaultGenerator<'_> {
         let (from, to) = (pick_end(self), pick_end(self));
         // No server sends to itself, so constrain at most one end.
         let to = to.filter(|_| from.is_none());
-        MessageSelector::Matching { kind: None, from, to, index: u8::try_from(self.rng.below(8)).unwrap_or(0) }
+        MessageSelector::Matching {
+            kind: None,
+            from,
+            to,
+            index: u8::try_from(self.rng.in_range(0, MESSAGE_INDEX_MAX)).unwrap_or(0),
+        }
     }
 
     fn request(&mut self) -> Fault {

@@ -48,7 +48,7 @@ impl ScheduleParams {
         let count = |len: usize| u8::try_from(len).unwrap_or(u8::MAX);
         let profile = scenario.protocol.fault_search_profile(scenario.nodes.len());
         let quiet_period = match &profile.workload {
-            Some(workload) => workload.answer_within.min(Span(scenario.until.0 / 4 * 3)),
+            Some(workload) => workload.answer_within.min(longest_quiet_period(scenario.until)),
             None => Span(scenario.until.0 / 4).min(QUIET_PERIOD),
         };
         Self {
@@ -72,7 +72,7 @@ impl ScheduleParams {
     /// Extends the quiet period to the recovery time, provided that a quarter of the run remains for faults.
     #[must_use]
     pub fn with_recovery_time(self, recovery: Option<Span>, until: Time) -> Self {
-        let fits = |recovery: &Span| recovery.0 <= until.0 / 4 * 3;
+        let fits = |recovery: &Span| *recovery <= longest_quiet_period(until);
         let quiet_from = recovery.filter(fits).map_or(self.quiet_from, |recovery| until - recovery);
         Self { quiet_from: quiet_from.min(self.quiet_from), ..self }
     }
@@ -85,6 +85,11 @@ impl ScheduleParams {
             _ => true,
         }
     }
+}
+
+/// Returns three quarters of the run, which leaves one quarter for faults.
+const fn longest_quiet_period(until: Time) -> Span {
+    Span(until.0 / 4 * 3)
 }
 
 fn unlinked_servers(scenario: &Scenario) -> Vec<(ProcessId, ProcessId)> {

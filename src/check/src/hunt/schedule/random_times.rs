@@ -11,6 +11,8 @@ use crate::hunt::rng::RngStream;
 
 /// One in this many faults lasts until the quiet period.
 const UNHEALED_ONE_IN: u64 = 8;
+/// The longest delay for a fault that is meant to overlap the previous one.
+const FOLLOW_UP_DELAY_MAX: Span = Span::from_millis(100);
 
 pub(super) fn generate(seed: u64, params: &ScheduleParams) -> Vec<Scheduled> {
     let source = KeyedRng::new(seed);
@@ -28,7 +30,7 @@ pub(super) fn generate(seed: u64, params: &ScheduleParams) -> Vec<Scheduled> {
         let mut rng = RngStream::new(source, stream);
         let Some(kind) = mix.pick(&mut rng) else { break };
         // Some faults closely follow the previous one, because protocols tend to break where faults overlap.
-        let soon = previous_start + Span(rng.in_range(0, 100_000));
+        let soon = previous_start + Span(rng.in_range(0, FOLLOW_UP_DELAY_MAX.0));
         let start = if rng.one_in(4) { soon } else { Time(rng.below(params.quiet_from.0)) };
         if start >= params.quiet_from {
             continue;

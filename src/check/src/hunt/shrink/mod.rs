@@ -169,9 +169,10 @@ impl Shrinker<'_> {
         for index in 0..self.best.script.len() {
             let previous_at = index.checked_sub(1).map_or(Time::ZERO, |earlier| self.best.script[earlier].at);
             let slack_us = self.best.script[index].at.since(previous_at + GAP_MIN).0;
-            // Whole seconds keep the actions in step with the clients' retries.
-            let shifts_us =
-                [0, 1, 2, 5, 10].map(|kept_secs| (slack_us / SECOND_US).saturating_sub(kept_secs) * SECOND_US);
+            // Try to remove all of the slack. Failing that, keep more and more of it, and shift by whole seconds so
+            // that the actions stay in step with the clients' retries.
+            let slack_secs = slack_us / SECOND_US;
+            let shifts_us = [0, 1, 2, 5, 10].map(|kept_secs| slack_secs.saturating_sub(kept_secs) * SECOND_US);
             for shift_us in [slack_us].into_iter().chain(shifts_us).filter(|shift_us| *shift_us > 0) {
                 let mut script = self.best.script.clone();
                 script[index..].iter_mut().for_each(|scheduled| scheduled.at = scheduled.at - Span(shift_us));

@@ -45,17 +45,24 @@ pub(super) fn without_process(scenario: &Scenario, removed: ProcessId) -> Option
     (initial_roles(&smaller)? == expected_roles).then_some(smaller)
 }
 
-/// Returns each process's initial role, its epoch (which may encode its region), and a fingerprint of the settings that
-/// apply to its position.
-fn initial_roles(scenario: &Scenario) -> Option<Vec<(&'static str, u64, u64)>> {
+/// The properties of a process that must survive renumbering.
+#[derive(PartialEq)]
+struct InitialRole {
+    name: &'static str,
+    /// May encode the process's region.
+    epoch: u64,
+    /// A fingerprint of the settings that apply to the process's position.
+    fingerprint: u64,
+}
+
+fn initial_roles(scenario: &Scenario) -> Option<Vec<InitialRole>> {
     let view = catch_panic(|| scenario.start().map(|run| run.brief_view())).ok()?.ok()?;
     let profile = scenario.protocol.fault_search_profile(scenario.nodes.len());
     let fingerprints = profile.settings_fingerprint_by_process.into_iter().chain(iter::repeat(0));
     let nodes = view.nodes.iter().map(|node| (node.role_name, node.epoch));
     let clients = view.clients.iter().map(|_| ("Client", 0));
-    Some(
-        nodes.chain(clients).zip(fingerprints).map(|((role, epoch), fingerprint)| (role, epoch, fingerprint)).collect(),
-    )
+    let processes = nodes.chain(clients).zip(fingerprints);
+    Some(processes.map(|((name, epoch), fingerprint)| InitialRole { name, epoch, fingerprint }).collect())
 }
 
 /// Maps process ids to their new values. Its methods return `None` for anything that depends on the removed process.
@@ -87,6 +94,7 @@ impl Renumbering {
                 FieldRef::List(list, kind) => {
                     let count = list.items().len();
                     for index in (0..count).rev() {
+                        // A list that declares nodes has one item for each of the last `count` nodes.
                         let declares_removed_node = matches!(kind, ListKind::OnePerDeclaredNode(_))
                             && self.removed.index() + count == node_count + index;
                         if declares_removed_node || self.settings(list.items()[index], node_count).is_none() {

@@ -1,10 +1,10 @@
-//! Rounding the amounts of a counterexample's faults, so that it reads `34 %` and not `34.6867 %`.
+//! Rounds the amounts of a counterexample's faults, so that it reads `34 %` and not `34.6867 %`.
 
 use model::Op;
 use registry::Scenario;
 use sim::{Action, ClockChange, Latency};
 
-/// Rounds the amounts of each action to as few digits as `still_fails` allows.
+/// Rounds the amounts of each action to two significant digits, or up to four if `still_fails` requires them.
 pub fn round_amounts(scenario: &mut Scenario, still_fails: &mut dyn FnMut(&Scenario) -> bool) {
     for index in 0..scenario.script.len() {
         for digits in 2..=4 {
@@ -40,6 +40,8 @@ fn round_action(action: &mut Action<Op>, digits: u32) {
 /// Rounds towards zero, so that a fault stays within the bounds that it was drawn from.
 fn round<T: Copy + TryInto<i64> + TryFrom<i64>>(amount: &mut T, digits: u32) {
     let Ok(exact): Result<i64, _> = (*amount).try_into() else { return };
-    let unit = 10_i64.pow((exact.unsigned_abs().max(1).ilog10() + 1).saturating_sub(digits));
+    let exact_digits = exact.unsigned_abs().max(1).ilog10() + 1;
+    let dropped_digits = exact_digits.saturating_sub(digits);
+    let unit = 10_i64.pow(dropped_digits);
     *amount = T::try_from(exact / unit * unit).unwrap_or(*amount);
 }

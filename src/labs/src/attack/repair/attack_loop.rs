@@ -13,10 +13,16 @@ use crate::attack::report::{Mark, Outcome, Report, RunReport};
 /// The budget for the remaining runs once a failure has been shown, in units of [`HandlerCache::cost`].
 const BUDGET_AFTER_FAILURE: u64 = 10_000_000;
 
+/// Ordered from the easiest to follow to the hardest.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+enum FailureKind {
+    RuntimeError,
+    WrongAnswer,
+    MissingAnswer,
+}
+
 struct Failure {
-    /// The lowest rank is the easiest to follow. Runtime errors come first, then wrong answers, then missing ones;
-    /// within each, shorter schedules come first.
-    rank: (bool, bool, usize),
+    kind: FailureKind,
     run_number: u32,
     scenario: Scenario,
 }
@@ -51,14 +57,18 @@ pub(super) fn run(
 
         let mut is_last = number == run_count || matches!(outcome, Outcome::Undecided(_));
         if needs_failure && let Some(violation) = verdict.broken {
-            let is_runtime_error = violation.promise == NO_ERRORS;
+            let kind = match violation.promise.as_str() {
+                NO_ERRORS => FailureKind::RuntimeError,
+                EVERY_REQUEST_ANSWERED => FailureKind::MissingAnswer,
+                _ => FailureKind::WrongAnswer,
+            };
             // A runtime error would recur in most runs, and can be slow to reach.
-            is_last |= is_runtime_error;
-            let rank = (!is_runtime_error, violation.promise == EVERY_REQUEST_ANSWERED, scenario.script.len());
-            failures.push(Failure { rank, run_number: number, scenario: scenario.clone() });
+            is_last |= kind == FailureKind::RuntimeError;
+            failures.push(Failure { kind, run_number: number, scenario: scenario.clone() });
         }
         if (is_last || number >= generator.trap_count())
-            && let Some(failure) = failures.drain(..).min_by_key(|failure| failure.rank)
+            && let Some(failure) =
+                failures.drain(..).min_by_key(|failure| (failure.kind, failure.scenario.script.len()))
         {
             shrink_and_replay(failure.run_number, &failure.scenario, cache, report)?;
             cost_max = Some(cache.cost() + BUDGET_AFTER_FAILURE);

@@ -19,8 +19,14 @@ const INITIAL_DIVISOR: u64 = 256;
 const INITIAL_BURST_DIVISOR: u64 = 32;
 /// The intended limit for one outage run, in units of [`HandlerCache::cost`].
 const OUTAGE_BUDGET: u64 = 1_500_000;
+/// If doubling an outage multiplies its cost by more than this, the script's state is probably growing.
+const STEEP_GROWTH_FACTOR: u64 = 3;
+/// The multiplier for the predicted cost of such an outage.
+const STEEP_GROWTH_PENALTY: u64 = 8;
 /// The limit for one search, per pair of nodes and in the same units.
 const SEARCH_BUDGET: u64 = 12_000;
+/// Nodes beyond this number don't add to a search's budget.
+const SEARCH_BUDGET_NODES_MAX: usize = 3;
 
 /// A repair's runs, as run codes. They contain no source, because each job supplies that.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
@@ -78,10 +84,10 @@ impl<'a> RunGenerator<'a> {
             return check(trap.clone());
         }
         if number % 2 == 1 && self.can_search {
-            let pair_count = self.base.nodes.len().min(3).pow(2) as u64;
+            let pair_count = self.base.nodes.len().min(SEARCH_BUDGET_NODES_MAX).pow(2) as u64;
             let cost_max = self.cache.cost() + SEARCH_BUDGET * pair_count;
-            let script = self.target.search(number.into(), &mut || is_thorough && self.cache.cost() < cost_max);
-            return check(self.with_script(number, script));
+            let actions = self.target.search(number.into(), &mut || is_thorough && self.cache.cost() < cost_max);
+            return check(self.with_actions(number, actions));
         }
         match self.outages.pop_if(|_| is_thorough && number >= FIRST_OUTAGE_RUN) {
             Some(outage) => self.check_outage(number, outage),
@@ -94,7 +100,8 @@ impl<'a> RunGenerator<'a> {
     fn check_outage(&self, number: u32, outage: Outage) -> Result<CheckedRun, String> {
         let check_with_cost = |divisor| -> Result<(CheckedRun, u64), String> {
             let cost_before = self.cache.cost();
-            let run = check(self.with_script(number, self.target.outage(outage, divisor)))?;
+            let run = check(self.with_actions(number, self.target.outage(outage, divisor)))?;
+            // Add 1, because the prediction divides by the cost.
             Ok((run, 1 + self.cache.cost() - cost_before))
         };
         let mut divisor = if outage.has_burst { INITIAL_BURST_DIVISOR } else { INITIAL_DIVISOR };
@@ -103,12 +110,13 @@ impl<'a> RunGenerator<'a> {
         while divisor > 1 && longest.verdict.broken.is_none() && predicted_cost <= OUTAGE_BUDGET {
             divisor /= 2;
             let (run, cost) = check_with_cost(divisor)?;
-            // A growing state makes each handler slower, so the cost can more than double.
+            // Assume that the cost grows by the same factor again. It can more than double, because a growing state
+            // makes each handler slower.
             predicted_cost = cost * cost / previous_cost;
             previous_cost = cost;
-            if !outage.has_burst && predicted_cost > 3 * cost {
+            if !outage.has_burst && predicted_cost > STEEP_GROWTH_FACTOR * cost {
                 // Stop sooner, because the bursts already test a large state.
-                predicted_cost *= 8;
+                predicted_cost *= STEEP_GROWTH_PENALTY;
             }
             let has_hit_limit = match &run.verdict.broken {
                 Some(violation) => {
@@ -124,8 +132,8 @@ impl<'a> RunGenerator<'a> {
         Ok(longest)
     }
 
-    fn with_script(&self, number: u32, script: Vec<Scheduled>) -> Scenario {
-        with_time_to_answer(Scenario { seed: number.into(), script, ..self.base.clone() })
+    fn with_actions(&self, number: u32, actions: Vec<Scheduled>) -> Scenario {
+        with_time_to_answer(Scenario { seed: number.into(), script: actions, ..self.base.clone() })
     }
 }
 
