@@ -48,7 +48,7 @@ impl Repair {
         let mut result = AttackResult::default();
         let mut record = |report| result.record(report, warn);
         if let Err(error) = repair::run(&self.exercise.schedules, source, &Task::Attack(run_count), &mut record) {
-            result.facts = Some(error);
+            result.failure_summary = Some(error);
         }
         result
     }
@@ -59,11 +59,11 @@ pub struct AttackResult {
     /// The outcome of each run, starting with the traps.
     pub outcomes: Vec<Outcome>,
     /// The steps of the first failing run, after shrinking; empty if no run failed.
-    pub story: Vec<String>,
+    pub failure_steps: Vec<String>,
     /// A summary of that failure, or the reason why the script can't run.
-    pub facts: Option<String>,
+    pub failure_summary: Option<String>,
     /// That run, encoded for a share link.
-    pub code: Option<String>,
+    pub run_code: Option<String>,
     /// Likely mistakes in the script.
     pub warnings: Vec<Warning>,
 }
@@ -82,12 +82,12 @@ impl AttackResult {
     fn record(&mut self, report: Report, warn: &mut dyn FnMut(Warning)) {
         match report {
             Report::Run(run) => self.outcomes.push(run.outcome),
-            Report::Replayed { code, sequence, violation: facts } => {
-                self.story = sequence.story.into_iter().map(|(_, line)| line).collect();
-                self.code = Some(code);
-                self.facts = facts;
+            Report::Replayed { code, sequence, violation } => {
+                self.failure_steps = sequence.story.into_iter().map(|(_, line)| line).collect();
+                self.run_code = Some(code);
+                self.failure_summary = violation;
             }
-            Report::SyntaxError { line, message, .. } => self.facts = Some(format!("line {line}: {message}")),
+            Report::SyntaxError { line, message, .. } => self.failure_summary = Some(format!("line {line}: {message}")),
             Report::Warnings(warnings) => repair::add_warnings(&mut self.warnings, warnings).into_iter().for_each(warn),
             _ => {}
         }

@@ -42,10 +42,10 @@ pub(super) fn run(options: &Options) -> Result<(), CliError> {
             output::println(format_args!("Failed the trap: {title}"));
         }
     }
-    if !result.story.is_empty() {
+    if !result.failure_steps.is_empty() {
         let broken_count = result.count(&Outcome::Broken);
         output::println(format_args!("Broken in {broken_count} of {runs}. The first failure, shrunk:"));
-        for (number, step) in (1..).zip(&result.story) {
+        for (number, step) in (1..).zip(&result.failure_steps) {
             output::println(format_args!("{number:3}. {step}"));
         }
     }
@@ -53,7 +53,7 @@ pub(super) fn run(options: &Options) -> Result<(), CliError> {
         Outcome::Undecided(reason) => Some(format!("a run is undecided: {reason}")),
         Outcome::Survived | Outcome::Broken => None,
     });
-    Err(CliError(result.facts.or(undecided).unwrap_or_default()))
+    Err(CliError(result.failure_summary.or(undecided).unwrap_or_default()))
 }
 
 /// Loads the file of this name if there is one, and otherwise the stock repair.

@@ -50,5 +50,5 @@ pub(super) fn check_solution(repair: &Repair) -> Result<(), Mismatch> {
     if result.has_survived() {
         return Ok(());
     }
-    Err(Mismatch::new("that its solution survives", result.facts.as_deref().unwrap_or("a run is undecided")))
+    Err(Mismatch::new("that its solution survives", result.failure_summary.as_deref().unwrap_or("a run is undecided")))
 }

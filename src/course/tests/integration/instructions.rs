@@ -94,7 +94,7 @@ fn find_instruction(sentence: &str) -> Option<String> {
         if is_clause_start && !bare_word.is_empty() {
             let rest: Vec<&str> = words[index + 1..].iter().take(4).copied().collect();
             let next = rest.first().map_or("", |next| next.trim_matches(['.', ',', ';', ':', '?', '!']));
-            let is_node_name = next.starts_with('*') && next.ends_with('*') && next.len() == 3;
+            let is_node_name = next.starts_with('*') && next.ends_with('*') && next.len() == "*A*".len();
             let has_value = rest.iter().any(|word| VALUE_WORDS.contains(&word.trim_matches(['.', ','])));
             let is_action = ACTION_VERBS.contains(&bare_word) && (OBJECT_WORDS.contains(&next) || is_node_name);
             let is_setting = SETTING_VERBS.contains(&bare_word) && has_value;
@@ -104,7 +104,7 @@ fn find_instruction(sentence: &str) -> Option<String> {
             }
         }
         is_clause_start = word.ends_with([',', ';', ':', '.', '?', '!'])
-            || is_clause_start && bare_word.is_empty()
+            || (is_clause_start && bare_word.is_empty())
             || ["and", "then", "now", "so", "but", "or", "please"].contains(&bare_word);
     }
     None
@@ -163,7 +163,8 @@ fn no_lesson_hardcodes_another_lessons_number() {
     for (lesson, text) in read_lessons() {
         let words: Vec<&str> = text.split_whitespace().collect();
         let is_lesson_number = |pair: &&[&str]| {
-            pair[0].trim_end_matches('s').ends_with("esson") && pair[1].starts_with(|c: char| c.is_ascii_digit())
+            pair[0].to_lowercase().trim_end_matches('s').ends_with("lesson")
+                && pair[1].starts_with(|c: char| c.is_ascii_digit())
         };
         assert_eq!(words.windows(2).find(is_lesson_number), None, "{lesson}: write [lesson #](lesson:ID)");
     }

@@ -8,7 +8,7 @@ use crate::common::COURSE;
 
 /// A question with its labels from `predictions.txt`. Each label is an index into the question's choices.
 struct LabelledQuestion {
-    predict: &'static Prediction,
+    prediction: &'static Prediction,
     worst: Option<usize>,
     best: Option<usize>,
     odd_one_out: Option<usize>,
@@ -18,7 +18,7 @@ struct LabelledQuestion {
 
 impl LabelledQuestion {
     fn is_answer_mid_scale(&self) -> bool {
-        self.steps.len() > 2 && self.steps[1..self.steps.len() - 1].contains(&self.predict.answer)
+        self.steps.len() > 2 && self.steps[1..self.steps.len() - 1].contains(&self.prediction.answer)
     }
 }
 
@@ -29,12 +29,12 @@ fn labelled_questions() -> Vec<LabelledQuestion> {
         |letters: &str| -> Vec<usize> { letters.chars().filter_map(|letter| "abcde".find(letter)).collect() };
     let mut questions = Vec::new();
     for lesson in COURSE.lessons() {
-        for predict in lesson.page.predictions() {
-            let key = format!("{}#{}", lesson.id, predict.id);
+        for prediction in lesson.page.predictions() {
+            let key = format!("{}#{}", lesson.id, prediction.id);
             let line = labels.remove(&*key).unwrap_or_else(|| panic!("add {key} to predictions.txt"));
             let fields: Vec<_> = line.split(' ').map(to_indices).collect();
             let [worst, best, odd_one_out] = [0, 1, 2].map(|field| fields[field].first().copied());
-            questions.push(LabelledQuestion { predict, worst, best, odd_one_out, steps: fields[3].clone() });
+            questions.push(LabelledQuestion { prediction, worst, best, odd_one_out, steps: fields[3].clone() });
         }
     }
     assert!(labels.is_empty(), "predictions.txt labels questions that no longer exist: {:?}", labels.keys());
@@ -46,10 +46,10 @@ fn every_strategy_is_right_less_than_40_percent_of_the_time() {
     let questions = labelled_questions();
     let assert_unreliable = |name: &str, strategy: fn(&LabelledQuestion) -> Option<usize>| {
         let guesses: Vec<_> =
-            questions.iter().filter_map(|question| Some(strategy(question)? == question.predict.answer)).collect();
+            questions.iter().filter_map(|question| Some(strategy(question)? == question.prediction.answer)).collect();
         let right_count = guesses.iter().filter(|is_right| **is_right).count();
         assert!(
-            right_count * 5 < guesses.len() * 2,
+            100 * right_count < 40 * guesses.len(),
             "picking {name} is right in {right_count} of {} questions",
             guesses.len()
         );
@@ -57,24 +57,26 @@ fn every_strategy_is_right_less_than_40_percent_of_the_time() {
     assert_unreliable("the worst", |question| question.worst);
     assert_unreliable("the best", |question| question.best);
     assert_unreliable("the odd one out", |question| question.odd_one_out);
-    assert_unreliable("the last", |question| question.predict.order.last().copied());
-    assert_unreliable("the middle", |question| question.predict.order.get(question.predict.order.len() / 2).copied());
+    assert_unreliable("the last", |question| question.prediction.order.last().copied());
+    assert_unreliable("the middle", |question| {
+        question.prediction.order.get(question.prediction.order.len() / 2).copied()
+    });
     assert_unreliable("the longest", |question| {
         question
-            .predict
+            .prediction
             .order
             .iter()
             .rev()
             .copied()
-            .max_by_key(|&choice| question.predict.choices[choice].chars().count())
+            .max_by_key(|&choice| question.prediction.choices[choice].chars().count())
     });
 }
 
 #[test]
 fn scales_are_sorted_and_have_choices_on_both_sides_of_the_answer() {
     for scale in labelled_questions().iter().filter(|question| !question.steps.is_empty()) {
-        assert_eq!(scale.predict.order, scale.steps, "{}", scale.predict.id);
-        assert!(scale.is_answer_mid_scale(), "{}", scale.predict.id);
+        assert_eq!(scale.prediction.order, scale.steps, "{}", scale.prediction.id);
+        assert!(scale.is_answer_mid_scale(), "{}", scale.prediction.id);
     }
 }
 
@@ -83,7 +85,7 @@ fn a_third_of_the_answers_are_good_news_or_in_the_middle() {
     let questions = labelled_questions();
     let mild_count = questions
         .iter()
-        .filter(|question| question.best == Some(question.predict.answer) || question.is_answer_mid_scale())
+        .filter(|question| question.best == Some(question.prediction.answer) || question.is_answer_mid_scale())
         .count();
     assert!(mild_count * 3 >= questions.len(), "only {mild_count} of {}", questions.len());
 }

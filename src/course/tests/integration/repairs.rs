@@ -1,4 +1,7 @@
-//! Attacks the scripts in `tests/repairs` with the stock repairs, and parses a host's repair file.
+//! Tests of the repair exercises: attacks must tell correct fixes from wrong ones, and repair files must parse.
+//!
+//! `tests/repairs/<id>` holds sample fixes for each repair. Those named `right-*` must survive, `wrong-*` must fail a
+//! trap (a run listed in the repair's file), and `subtle-*` must fail a generated run.
 
 use std::fs;
 use std::path::Path;
@@ -8,6 +11,18 @@ use labs::attack::repair::Task;
 use labs::attack::{self, Outcome, Report};
 
 use crate::common::COURSE;
+
+/// The most steps that a reader should have to follow when a script fails a trap.
+const TRAP_FAILURE_STEPS_MAX: usize = 31;
+/// The same for a subtle mistake, which takes longer to show.
+const SUBTLE_FAILURE_STEPS_MAX: usize = 40;
+
+/// Whether a failure is a runtime error rather than a wrong or missing answer.
+///
+/// [`a_flood_is_reported_in_the_first_run`] fails if this no longer matches the wording.
+fn is_runtime_error(failure_summary: &str) -> bool {
+    failure_summary.contains(" stops")
+}
 
 /// Returns the path and source of each test script for `repair` whose file name starts with `prefix`.
 fn read_scripts(repair: &Repair, prefix: &str) -> Vec<(String, String)> {
@@ -22,7 +37,7 @@ fn read_scripts(repair: &Repair, prefix: &str) -> Vec<(String, String)> {
 }
 
 #[test]
-fn the_planted_bug_and_each_wrong_fix_fail_a_trap_with_a_short_story() {
+fn the_planted_bug_and_each_wrong_fix_fail_a_trap_in_a_few_steps() {
     assert_eq!(COURSE.repairs.len(), 6);
     for repair in &COURSE.repairs {
         let wrong_fixes = read_scripts(repair, "wrong-");
@@ -31,9 +46,13 @@ fn the_planted_bug_and_each_wrong_fix_fail_a_trap_with_a_short_story() {
         for (name, source) in wrong_fixes.into_iter().chain([(repair.id.clone(), repair.exercise.script.clone())]) {
             let result = repair.attack_with_runs(&source, trap_count);
             assert!(result.outcomes.contains(&Outcome::Broken), "{name} passes every trap");
-            let violation = result.facts.unwrap();
-            assert!(!violation.contains(" stops"), "{name} has an error, not a bug: {violation}");
-            assert!((1..=31).contains(&result.story.len()), "{name}: {:#?}", result.story);
+            let violation = result.failure_summary.unwrap();
+            assert!(!is_runtime_error(&violation), "{name} has a runtime error: {violation}");
+            assert!(
+                (1..=TRAP_FAILURE_STEPS_MAX).contains(&result.failure_steps.len()),
+                "{name}: {:#?}",
+                result.failure_steps
+            );
         }
     }
 }
@@ -52,28 +71,29 @@ fn generated_runs_find_the_subtle_mistakes() {
     for repair in &COURSE.repairs {
         let subtle = read_scripts(repair, "subtle-");
         let mut repair = repair.clone();
-        // The generated runs keep their numbers, which are their seeds.
+        // A run's position in the attack is its seed, and the traps come first. Removing them would change which runs
+        // are generated, so replace each with the fault-free example instead.
         let schedules = &mut repair.exercise.schedules;
         schedules.traps.fill(schedules.example.clone());
         assert!(!subtle.is_empty(), "{}", repair.id);
         for (name, source) in subtle {
             let result = repair.attack(&source);
             assert!(result.outcomes.contains(&Outcome::Broken), "{name} survives");
-            assert!(!result.facts.unwrap().contains(" stops"), "{name} has an error, not a bug");
-            assert!(result.story.len() <= 40, "{name}: {:#?}", result.story);
+            assert!(!is_runtime_error(&result.failure_summary.unwrap()), "{name} has a runtime error");
+            assert!(result.failure_steps.len() <= SUBTLE_FAILURE_STEPS_MAX, "{name}: {:#?}", result.failure_steps);
         }
     }
 }
 
 #[test]
-fn a_long_story_includes_the_step_that_loses_the_data() {
+fn a_long_failure_includes_the_step_that_loses_the_data() {
     for (id, name, step) in [
         ("forward-orders", "subtle-dead-letter", "`outbox` loses `a1`"),
         ("count-deposits", "subtle-last-64", "loses `\"a1\"`"),
     ] {
         let repair = COURSE.repairs.iter().find(|repair| repair.id == id).unwrap();
-        let story = repair.attack(&read_scripts(repair, name)[0].1).story;
-        assert!(story.iter().any(|line| line.contains(step)), "{story:#?}");
+        let steps = repair.attack(&read_scripts(repair, name)[0].1).failure_steps;
+        assert!(steps.iter().any(|line| line.contains(step)), "{steps:#?}");
     }
 }
 
@@ -100,7 +120,8 @@ fn a_flood_is_reported_in_the_first_run() {
         "fn on_start() { send((me() + 1) % 3, 0); }\nfn on_message(from, msg) { send(from, 0); send(from, 0); }",
     ] {
         let result = repair.attack(source);
-        let violation = result.facts.unwrap();
+        let violation = result.failure_summary.unwrap();
+        assert!(is_runtime_error(&violation), "{violation}");
         assert!(
             result.outcomes == [Outcome::Broken] && violation.contains("line 2") && violation.contains("flood"),
             "{violation}"
@@ -115,7 +136,7 @@ fn the_solution_and_other_correct_scripts_survive() {
         assert!(correct_fixes.len() >= 2, "{}", repair.id);
         for (name, source) in correct_fixes.into_iter().chain([(repair.id.clone(), repair.exercise.solution.clone())]) {
             let result = repair.attack(&source);
-            assert!(result.has_survived(), "{name}: {:?} {:#?}", result.facts, result.story);
+            assert!(result.has_survived(), "{name}: {:?} {:#?}", result.failure_summary, result.failure_steps);
             assert_eq!(result.warnings, [], "{name}");
         }
     }
@@ -168,7 +189,7 @@ fn a_mistake_in_a_file_is_reported_with_its_line() {
 fn replaying_a_shrunk_failure_still_demands_answers() {
     let repair = COURSE.repairs.iter().find(|repair| repair.id == "two-phase-commit").unwrap();
     let source = |name: &str| read_scripts(repair, name).swap_remove(0).1;
-    let replay = Task::Replay(repair.attack(&source("wrong-commits-on-timeout")).code.unwrap());
+    let replay = Task::Replay(repair.attack(&source("wrong-commits-on-timeout")).run_code.unwrap());
     let replay_violation = |source: &str| {
         let mut last_report = None;
         attack::repair::run(&repair.exercise.schedules, source, &replay, &mut |report| last_report = Some(report))

@@ -141,3 +141,19 @@ pub struct Preset {
     /// Settings to apply before the attack, as keys and values.
     pub settings: Vec<(String, String)>,
 }
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn every_fault_that_readers_can_choose_is_in_exactly_one_group() {
+        // Requests are always sent, and attacks never make a clock drift beyond the protocol's bound.
+        let ungrouped = [FaultKind::Request, FaultKind::WildDrift];
+        for kind in FaultKind::all() {
+            let group_count = FaultGroup::ALL.iter().filter(|group| group.kinds().contains(&kind)).count();
+            let expected = if ungrouped.contains(&kind) { 0 } else { 1 };
+            assert_eq!(group_count, expected, "the number of groups that list `{kind}` in `FaultGroup::kinds`");
+        }
+    }
+}

@@ -9,12 +9,13 @@ use course::repair::Repair;
 use labs::attack::Outcome;
 
 use crate::common::COURSE;
+use operators::Mutant;
 
-/// Returns the mutants of all solutions, each with its name and its source.
-fn all_mutants() -> impl Iterator<Item = (&'static Repair, String, String)> {
+/// Returns the mutants of all solutions. Each name starts with the repair's id.
+fn all_mutants() -> impl Iterator<Item = (&'static Repair, Mutant)> {
     COURSE.repairs.iter().flat_map(|repair| {
         let mutants = operators::mutants(&repair.exercise.solution).into_iter();
-        mutants.map(move |(name, source)| (repair, format!("{}, {name}", repair.id), source))
+        mutants.map(move |mutant| (repair, Mutant { name: format!("{}, {}", repair.id, mutant.name), ..mutant }))
     })
 }
 
@@ -27,7 +28,7 @@ fn harmless_mutants() -> BTreeMap<&'static str, &'static str> {
 #[test]
 fn every_mutant_compiles_and_every_harmless_one_exists() {
     let mut listed = harmless_mutants();
-    for (_, name, source) in all_mutants() {
+    for (_, Mutant { name, source }) in all_mutants() {
         registry::scripts::check_syntax(&source).expect(&name);
         assert!(listed.remove(&*name).is_none_or(|reason| reason.starts_with("# ")), "{name} has no reason");
     }
@@ -39,10 +40,12 @@ fn a_mutant_is_found_broken_unless_it_is_harmless() {
     let harmless = harmless_mutants();
     let mut failures = Vec::new();
     // `CUTSET_SEEDS_PERCENT` also sets the share of mutants to test.
-    let stride = usize::try_from(100 / model::testing::seeds(100).end).unwrap().max(1);
-    for (repair, name, source) in all_mutants().step_by(stride) {
+    let percent = model::testing::seeds(100).end;
+    let stride = usize::try_from(100 / percent).unwrap().max(1);
+    for (repair, Mutant { name, source }) in all_mutants().step_by(stride) {
         let is_broken_within =
             |run_count| repair.attack_with_runs(&source, run_count).outcomes.contains(&Outcome::Broken);
+        // Try a short attack first, because an attack continues after its first failure.
         let is_broken = is_broken_within(10) || is_broken_within(200);
         if is_broken == harmless.contains_key(&*name) {
             failures.push(format!("{name}: {}", if is_broken { "broken" } else { "survives" }));

@@ -2,6 +2,7 @@
 
 use std::collections::BTreeSet;
 
+/// Fragments of code, each with a plausible mistake to replace it with.
 const SWAPS: [(&str, &str); 11] = [
     (" < ", " <= "),
     (" < ", " > "),
@@ -16,61 +17,100 @@ const SWAPS: [(&str, &str); 11] = [
     (" + 1)", ")"),
 ];
 
-/// Returns each mutant's name and source.
-pub(super) fn mutants(source: &str) -> Vec<(String, String)> {
-    let lines = source.lines().collect::<Vec<_>>();
+pub(super) struct Mutant {
+    /// A description of the mistake. `harmless.txt` refers to mutants by name.
+    pub(super) name: String,
+    pub(super) source: String,
+}
+
+pub(super) fn mutants(source: &str) -> Vec<Mutant> {
+    let lines: Vec<&str> = source.lines().collect();
     let mut function = "";
-    let mut results = lost_field_mutants(source);
+    let mut mutants: Vec<_> = disk_fields(source).into_iter().map(|field| lose_on_restart(source, field)).collect();
     for (index, line) in lines.iter().enumerate() {
-        let code = line.split("//").next().unwrap_or_default().trim();
-        function = code.strip_prefix("fn ").and_then(|rest| rest.split('(').next()).unwrap_or(function);
-        for (change, mutated) in mutate_line(code) {
-            let source = [&lines[..index], &[&*mutated], &lines[index + 1..]].concat().join("\n");
-            results.push((format!("{function}: {change}"), source));
+        let code = text_before(line, "//").trim();
+        if let Some(signature) = code.strip_prefix("fn ") {
+            function = text_before(signature, "(");
+        }
+        for line_mutant in mutate_line(code) {
+            let mut mutated_lines = lines.clone();
+            mutated_lines[index] = &line_mutant.source;
+            mutants
+                .push(Mutant { name: format!("{function}: {}", line_mutant.name), source: mutated_lines.join("\n") });
         }
     }
-    results
+    mutants
 }
 
-/// Returns a mutant for each field on disk, in which a restart resets it.
-fn lost_field_mutants(source: &str) -> Vec<(String, String)> {
-    let fields = source.split("this.disk.").skip(1).filter_map(|rest| rest.split(|c: char| !c.is_alphabetic()).next());
-    let on_start_body =
-        source.split_once("fn on_start() {").and_then(|(_, rest)| rest.split("\n}").next()).unwrap_or_default();
-    let mutant = |field| {
-        let assignment = format!("this.disk.{field} = ");
-        let initial =
-            on_start_body.split_once(&assignment).and_then(|(_, rest)| rest.split(';').next()).unwrap_or("()");
-        let other_functions = source.replace(&format!("fn on_start() {{{on_start_body}\n}}"), "");
-        (
-            format!("a restart loses `{field}`"),
-            format!("fn on_start() {{{on_start_body}\n{assignment}{initial};\n}}\n{other_functions}"),
-        )
-    };
-    fields.collect::<BTreeSet<_>>().into_iter().map(mutant).collect()
+/// Returns every `name` that occurs as `this.disk.name`.
+fn disk_fields(source: &str) -> BTreeSet<&str> {
+    let ends_identifier = |c: char| !c.is_alphanumeric() && c != '_';
+    source.split("this.disk.").skip(1).filter_map(|rest| rest.split(ends_identifier).next()).collect()
 }
 
-/// Returns a description and the new code for each mutation of a line.
-fn mutate_line(code: &str) -> Vec<(String, String)> {
-    let mut results = Vec::new();
+/// Makes a field on disk behave as if it were in memory, by resetting it at the end of `on_start`.
+///
+/// The field gets the first value that `on_start` assigns to it, or else `()`. A script without `on_start` gains one.
+fn lose_on_restart(source: &str, field: &str) -> Mutant {
+    const OPENING: &str = "fn on_start() {";
+    const CLOSING: &str = "\n}";
+    let body = text_between(source, OPENING, CLOSING).unwrap_or_default();
+    let assignment = format!("this.disk.{field} = ");
+    let initial_value = text_between(body, &assignment, ";").unwrap_or("()");
+
+    let old_on_start = format!("{OPENING}{body}{CLOSING}");
+    let new_on_start = format!("{OPENING}{body}\n{assignment}{initial_value};{CLOSING}");
+    let other_functions = source.replace(&old_on_start, "");
+    Mutant { name: format!("a restart loses `{field}`"), source: format!("{new_on_start}\n{other_functions}") }
+}
+
+/// Returns the mutants of a single line, which must be trimmed and have no comment.
+fn mutate_line(code: &str) -> Vec<Mutant> {
+    let mut mutants = Vec::new();
     let mut replace = |old: &str, new: &str| {
-        let change = if new.is_empty() { format!("without `{old}`") } else { format!("`{old}` becomes `{new}`") };
-        results.push((change, code.replacen(old, new, 1)));
+        let name = if new.is_empty() { format!("without `{old}`") } else { format!("`{old}` becomes `{new}`") };
+        mutants.push(Mutant { name, source: code.replacen(old, new, 1) });
     };
-    let condition = code.trim_start_matches("} else ").strip_prefix("if ").and_then(|rest| rest.split(" {").next());
-    let checks: Vec<&str> =
-        condition.iter().flat_map(|operand| operand.split(" || ")).flat_map(|operand| operand.split(" && ")).collect();
-    for check in &checks {
-        replace(check, "true");
-        replace(check, "false");
+
+    let operands = condition_operands(code);
+    for operand in &operands {
+        replace(operand, "true");
+        replace(operand, "false");
     }
-    if code.ends_with(';') && !code.starts_with("let ") || code.starts_with("for ") && code.ends_with('}') {
+
+    // Removing a `let` would only leave its variable undefined.
+    let is_removable_statement = code.ends_with(';') && !code.starts_with("let ");
+    let is_one_line_loop = code.starts_with("for ") && code.ends_with('}');
+    if is_removable_statement || is_one_line_loop {
         replace(code, "");
     }
-    for part in if checks.is_empty() { vec![code] } else { checks } {
-        for (old, new) in SWAPS.iter().filter(|(old, _)| part.contains(old)) {
-            replace(part, &part.replacen(old, new, 1));
+
+    let fragments = if operands.is_empty() { vec![code] } else { operands };
+    for fragment in fragments {
+        for (old, new) in SWAPS.iter().filter(|(old, _)| fragment.contains(old)) {
+            replace(fragment, &fragment.replacen(old, new, 1));
         }
     }
-    results
+    mutants
+}
+
+/// Returns `a`, `b` and `c` for `if a || b && c {`, and nothing for a line that isn't an `if` or `else if`.
+fn condition_operands(code: &str) -> Vec<&str> {
+    let Some(rest) = code.trim_start_matches("} else ").strip_prefix("if ") else { return Vec::new() };
+    text_before(rest, " {").split(" || ").flat_map(|operand| operand.split(" && ")).collect()
+}
+
+/// Returns all of `text` if it doesn't contain `end`.
+fn text_before<'a>(text: &'a str, end: &str) -> &'a str {
+    text.split_once(end).map_or(text, |(before, _)| before)
+}
+
+fn text_between<'a>(text: &'a str, start: &str, end: &str) -> Option<&'a str> {
+    let (_, rest) = text.split_once(start)?;
+    Some(text_before(rest, end))
+}
+
+#[test]
+fn a_field_name_can_contain_underscores_and_digits() {
+    assert_eq!(disk_fields("this.disk.last_seen = this.disk.log2.len();"), BTreeSet::from(["last_seen", "log2"]));
 }

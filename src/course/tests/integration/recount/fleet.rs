@@ -26,6 +26,7 @@ fn downtime_and_repair_tickets_follow_from_the_crashes_and_pauses() {
 
         let elapsed_minutes = to_minutes(moment.run.cursor_time().0).max(MINUTES_PER_YEAR);
         let suffix = if config.simulated_years == 1 { "" } else { " a year" };
+        // Compare in sixtieths of a unit, so that minutes needn't be rounded to hours.
         for (name, sixtieths) in [("Hours down", down_minutes), ("Call-outs", ticket_count * 60)] {
             let shown = moment.figure(&[name, suffix].concat()).unwrap();
             let exact = sixtieths * MINUTES_PER_YEAR / elapsed_minutes;

@@ -4,6 +4,8 @@ use model::view::scene::{MapLayout, SceneKind, SceneView};
 
 use super::{Moment, count, for_each_moment, is_wipe, number_after};
 
+const EUROS_PER_PARCEL: i64 = 30;
+
 fn count_events_with(moment: &Moment<'_>, words: &[&str]) -> i64 {
     count(moment.events.iter().filter(|event| words.iter().all(|word| event.text.contains(word))))
 }
@@ -25,7 +27,10 @@ fn figures_count_the_orders_items_and_commits() {
         {
             moment.assert_figure(name, count_events_with(moment, &[&format!(" sends the {item} for ")]));
         }
-        moment.assert_figure("€ of goods sent", 30 * count_events_with(moment, &[" sends the parcel for "]));
+        moment.assert_figure(
+            "€ of goods sent",
+            EUROS_PER_PARCEL * count_events_with(moment, &[" sends the parcel for "]),
+        );
         moment.assert_figure(
             "Attempts",
             count_events_with(moment, &[" starts on order "]) + count_events_with(moment, &[" retries order "]),
