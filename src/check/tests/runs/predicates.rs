@@ -423,12 +423,12 @@ fn a_gap_without_commits_counts_as_progress_only_while_it_lasts() {
 fn a_deadline_is_measured_by_the_share_that_met_it_even_among_other_goals() {
     let run = &mut FakeRun::default();
     run.history = [(1, 10), (2, 20), (3, 21), (4, 90)]
-        .map(|(seq, took)| op(seq, put("1"), 100, Some((100 + took, Outcome::Written))))
+        .map(|(seq, latency_ms)| op(seq, put("1"), 100, Some((100 + latency_ms, Outcome::Written))))
         .into();
     let latency =
         Predicate::OpLatency { percentile: 75, since: span(0), filter: None, at_least: None, at_most: Some(span(20)) };
     assert_eq!(meter(run, 1_000, &latency), Some((50, 75)));
-    let parts = vec![Predicate::NoCommitFor(span(2_000)), took];
+    let parts = vec![Predicate::NoCommitFor(span(2_000)), latency];
     assert_eq!(meter(run, 1_000, &Predicate::All(parts.clone())), Some((50, 75)));
     assert_eq!(meter(run, 1_000, &Predicate::Any(parts)), None);
 }

@@ -63,7 +63,11 @@ fn a_write_that_is_always_local_is_not_blamed_on_a_lost_peer() {
     let run = run_with_actions("two-regions", &[(1_500, Action::Crash(A.into()))], 8_000);
     let texts: Vec<_> = (15..80).filter_map(|tenth| Some(run.headline_at(ms(100 * tenth))?.text)).collect();
     let accepted: Vec<_> = texts.iter().filter(|text| text.contains(" accepts ")).collect();
-    assert!(!accepted.is_empty() && accepted.iter().all(|text| !text.contains("can't")), "{texts:?}");
+    assert!(
+        !accepted.is_empty()
+            && accepted.iter().all(|text| text.contains("doesn't wait for agreement") && !text.contains("can't")),
+        "{texts:?}"
+    );
 }
 
 #[test]
