@@ -24,14 +24,19 @@ pub(crate) fn write(out: &Path, stem: &str, entries: &[(&str, impl AsRef<[u8]>)]
 
 /// Returns the names of the existing folders with this stem.
 pub(crate) fn find_all(out: &Path, stem: &str) -> Result<Vec<String>, Error> {
-    let prefix = format!("{stem}-");
-    let is_digest = |text: &str| text.len() == 16 && text.bytes().all(|byte| byte.is_ascii_hexdigit());
     let mut folders = Vec::new();
     for path in files::children(out)? {
         let name = path.file_name().unwrap_or_default().to_string_lossy();
-        if name.strip_prefix(&prefix).is_some_and(is_digest) && path.is_dir() {
+        if has_stem(&name, stem) && path.is_dir() {
             folders.push(name.into_owned());
         }
     }
     Ok(folders)
+}
+
+/// Returns whether a folder's name is `STEM-DIGEST`.
+///
+/// A prefix is not enough: a course's part may be called `embed-systems`.
+pub(crate) fn has_stem(folder: &str, stem: &str) -> bool {
+    folder.rsplit_once('-').is_some_and(|(actual_stem, suffix)| actual_stem == stem && files::is_digest(suffix))
 }

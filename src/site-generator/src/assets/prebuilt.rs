@@ -8,7 +8,7 @@ use crate::error::Error;
 use crate::util::files;
 
 const EDITOR_STEM: &str = "editor";
-const READER_STEM: &str = "reader";
+pub(crate) const FILE_READER_STEM: &str = "reader";
 
 /// wasm-bindgen's output for the crate `file-reader`.
 const READER_FILES: [&str; 4] =
@@ -26,13 +26,13 @@ pub(crate) fn install_editor(script: Option<&Path>, out: &Path) -> Result<Option
 /// Copies the playground's file reader into the site. Returns its folder, if the site has one.
 pub(crate) fn install_file_reader(source_folder: Option<&Path>, out: &Path) -> Result<Option<String>, Error> {
     let Some(source_folder) = source_folder else {
-        return Ok(hashed_folder::find_all(out, READER_STEM)?.pop());
+        return Ok(hashed_folder::find_all(out, FILE_READER_STEM)?.pop());
     };
     let mut entries = Vec::new();
     for name in READER_FILES {
         entries.push((name, files::read_bytes(&source_folder.join(name))?));
     }
-    hashed_folder::write(out, READER_STEM, &entries).map(Some)
+    hashed_folder::write(out, FILE_READER_STEM, &entries).map(Some)
 }
 
 #[cfg(test)]

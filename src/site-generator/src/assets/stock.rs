@@ -2,19 +2,22 @@
 
 use std::path::Path;
 
+use super::hashed_folder;
 use crate::error::Error;
 use crate::paths;
 use crate::util::files;
 
 /// Path prefixes of the files that describe the stock lessons, and of hidden files.
-const UNSHARED_PREFIXES: [&str; 7] = [paths::EMBED, "social/", "search", "sitemap.xml", "robots.txt", "plate.png", "."];
+const UNSHARED_PREFIXES: [&str; 7] =
+    [paths::EMBED, "social/", "search/", "sitemap.xml", "robots.txt", "plate.png", "."];
 
 /// Returns whether every course needs this file of the stock site. That includes the home page, which names the others.
 pub fn is_shared_asset(path: &str) -> bool {
     if path.contains(".html") {
         return path == "index.html";
     }
-    !UNSHARED_PREFIXES.iter().any(|prefix| path.starts_with(prefix))
+    let is_search_index = path.split_once('/').is_some_and(|(folder, _)| hashed_folder::has_stem(folder, "search"));
+    !is_search_index && !UNSHARED_PREFIXES.iter().any(|prefix| path.starts_with(prefix))
 }
 
 /// Copies the [shared assets](is_shared_asset) of a built stock site to `out`.
@@ -37,4 +40,16 @@ pub(crate) fn set_web_app_name(out: &Path, name: &str) -> Result<(), Error> {
     manifest["name"] = name.into();
     manifest["short_name"] = name.into();
     files::write(&path, manifest.to_string().as_bytes())
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn the_search_index_is_not_shared_but_similar_names_are() {
+        assert!(!is_shared_asset("search/pagefind.js"));
+        assert!(!is_shared_asset("search-0123456789abcdef/pagefind.js"));
+        assert!(is_shared_asset("search-icons/lens.svg"));
+    }
 }

@@ -160,11 +160,22 @@ pub(crate) fn wasm_meta_tags(context: &Context, chunks: &BTreeSet<&str>) -> Mark
     }
 }
 
-/// Adds a digest of the page to its head, as `<meta name="edition">`. The site's URL doesn't affect the digest.
+/// The start of the tag that holds a page's content digest. Despite its name, it is unrelated to [`paths::EDITION`].
+const CONTENT_DIGEST_TAG_START: &str = r#"<meta name="edition" content=""#;
+
+/// Adds a digest of the page to its head. The site's URL doesn't affect the digest.
 ///
-/// An open page uses it to detect that a newer version changes its text, and the service worker uses it to recognise
-/// the page even if a proxy has modified it.
+/// With the digest, an open page detects that a newer version has different text, and the service worker recognises a
+/// page that a proxy has modified.
 pub(crate) fn with_content_digest(html: &str, url: &SiteUrl) -> String {
     let digest = files::digest(html.replace(&url.join(""), "").as_bytes());
-    html.replacen("</head>", &format!("<meta name=\"edition\" content=\"{digest}\"></head>"), 1)
+    html.replacen("</head>", &format!("{CONTENT_DIGEST_TAG_START}{digest}\"></head>"), 1)
+}
+
+/// Reads the digest that [`with_content_digest`] added. Returns `None` for any other file.
+pub(crate) fn read_content_digest(file: &[u8]) -> Option<String> {
+    let html = std::str::from_utf8(file).ok()?;
+    let (_, rest) = html.split_once(CONTENT_DIGEST_TAG_START)?;
+    let (digest, _) = rest.split_once('"')?;
+    Some(digest.to_owned())
 }

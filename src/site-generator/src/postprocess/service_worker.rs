@@ -11,7 +11,8 @@ use base64::engine::general_purpose::STANDARD;
 use serde::Serialize;
 use sha2::{Digest as _, Sha256};
 
-use crate::assets::js;
+use crate::assets::{bundles, hashed_folder, js, prebuilt};
+use crate::components::document;
 use crate::error::Error;
 use crate::util::files;
 
@@ -20,25 +21,20 @@ const WORKER: &str = "sw.js";
 /// A worker that clears the cache. Hosts copy it over [`WORKER`] to turn offline reading off.
 const DISABLED_WORKER: &str = "sw-off.js";
 
-/// Path prefixes of files that our pages never request. They are for crawlers, hosts, or other sites' frames.
-const UNCACHED_PREFIXES: [&str; 10] = [
-    WORKER,
-    DISABLED_WORKER,
-    "robots.txt",
-    "sitemap.xml",
-    "social.png",
-    "social/",
-    "plate.png",
-    "hosting/",
-    "embed/",
-    "embed-",
-];
+// Our pages never request these. They are for crawlers, hosts, or other sites' frames.
+const UNREQUESTED_FILES: [&str; 6] = [WORKER, DISABLED_WORKER, "robots.txt", "sitemap.xml", "social.png", "plate.png"];
+const UNREQUESTED_FOLDERS: [&str; 3] = ["social", "hosting", "embed"];
+
 /// The room's status always has to come from the server.
 const ROOM_STATUS: &str = "room";
-/// The reader for dropped scenarios would take up a fifth of the cache, and few people use it.
-const SCENARIO_READER: &str = "/scenario_reader";
+/// The stem of the module that parses lab files dropped on the playground. It is not cached, because it would take up a
+/// fifth of the cache and few people use it.
+const LAB_FILE_PARSER: &str = "scenario_reader";
 
-/// The value of `kept` in `sw.js`.
+/// The variable in which `sw.js` expects the [`CacheManifest`].
+const MANIFEST_VARIABLE: &str = "kept";
+
+/// The files to cache for one version of the site.
 #[derive(Debug, Default, Serialize)]
 struct CacheManifest {
     /// Changes when any file does.
@@ -66,7 +62,7 @@ pub(crate) fn write_registration_script(out: &Path) -> Result<String, Error> {
 pub(crate) fn write_enabled(out: &Path) -> Result<(), Error> {
     let manifest = serde_json::to_string(&cache_manifest(out)?).expect("the manifest has only strings and numbers");
     let code = js::strip_comments(include_str!("../../../page/sw.js"));
-    write_workers(out, &format!("const kept = {manifest};\n{code}"))
+    write_workers(out, &format!("const {MANIFEST_VARIABLE} = {manifest};\n{code}"))
 }
 
 /// Writes a worker that clears the cache, so that a draft's author never sees an old version.
@@ -101,17 +97,12 @@ fn cache_manifest(out: &Path) -> Result<CacheManifest, Error> {
         manifest.bytes.gzip += gzip_size;
         manifest.bytes.plain += plain_size;
 
-        let fingerprint = page_digest(&content).unwrap_or_else(|| STANDARD.encode(Sha256::digest(&content)));
+        let fingerprint =
+            document::read_content_digest(&content).unwrap_or_else(|| STANDARD.encode(Sha256::digest(&content)));
         manifest.files.insert(url, fingerprint);
     }
     manifest.version = files::digest(format!("{:?}", manifest.files).as_bytes());
     Ok(manifest)
-}
-
-/// Reads the digest that `document::with_content_digest` added to a page.
-fn page_digest(content: &[u8]) -> Option<String> {
-    let (_, rest) = std::str::from_utf8(content).ok()?.split_once("<meta name=\"edition\" content=\"")?;
-    rest.split_once('"').map(|(digest, _)| digest.to_owned())
 }
 
 /// Returns the URL that pages request a file by, or `None` if the file is not cached.
@@ -120,15 +111,23 @@ fn cached_url(relative_path: &Path) -> Option<String> {
     let url = segments.join("/");
     let is_compressed_copy = url.ends_with(".br") || url.ends_with(".gz");
     let is_hidden = segments.iter().any(|segment| segment.starts_with('.'));
-    let is_online_only = url == ROOM_STATUS || url.contains(SCENARIO_READER);
-    let is_never_requested = UNCACHED_PREFIXES.iter().any(|prefix| url.starts_with(prefix));
-    if is_compressed_copy || is_hidden || is_online_only || is_never_requested {
+    if is_compressed_copy || is_hidden || is_online_only(&url) {
         return None;
     }
     match url.strip_suffix("index.html") {
         Some(folder) if folder.is_empty() || folder.ends_with('/') => Some(folder.to_owned()),
         _ => Some(url),
     }
+}
+
+fn is_online_only(url: &str) -> bool {
+    let Some((folder, file)) = url.split_once('/') else {
+        return url == ROOM_STATUS || UNREQUESTED_FILES.contains(&url);
+    };
+    let is_for_frames = hashed_folder::has_stem(folder, bundles::EMBED.name);
+    let is_lab_file_parser =
+        hashed_folder::has_stem(folder, prebuilt::FILE_READER_STEM) && file.starts_with(LAB_FILE_PARSER);
+    UNREQUESTED_FOLDERS.contains(&folder) || is_for_frames || is_lab_file_parser
 }
 
 #[cfg(test)]
@@ -160,6 +159,8 @@ mod tests {
             "hosting/nginx.conf",
             "embed/1/b/lab/index.html",
             "embed-0123456789abcdef/frame.js",
+            "reader-0123456789abcdef/scenario_reader_bg.wasm",
+            "room",
             ".well-known/x",
             "sw.js",
         ]);
@@ -170,8 +171,12 @@ mod tests {
     }
 
     #[test]
-    fn a_part_whose_id_starts_with_social_is_cached() {
-        assert_eq!(cached_url(Path::new("social-feeds/a/index.html")).unwrap(), "social-feeds/a/");
+    fn a_part_whose_id_starts_like_an_asset_is_cached() {
+        for part in ["embed-systems", "hosting-costs", "reader-locks", "room-booking", "search-engines", "social-feeds"]
+        {
+            let page = format!("{part}/a/index.html");
+            assert_eq!(cached_url(Path::new(&page)), Some(format!("{part}/a/")));
+        }
     }
 
     #[test]

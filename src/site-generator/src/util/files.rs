@@ -7,6 +7,8 @@ use std::path::{Path, PathBuf};
 
 use crate::error::Error;
 
+const DIGEST_DIGITS: usize = 16;
+
 /// A generated file that is still in memory.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct TextFile {
@@ -89,7 +91,12 @@ fn hashed_name(stem: &str, extension: &str, content: &[u8]) -> String {
 pub(crate) fn digest(content: &[u8]) -> String {
     let mut digest = sim::Digest::default();
     digest.write(content);
-    format!("{:016x}", digest.finish())
+    format!("{:0DIGEST_DIGITS$x}", digest.finish())
+}
+
+/// Returns whether the text has the form of a [`digest`].
+pub(crate) fn is_digest(text: &str) -> bool {
+    text.len() == DIGEST_DIGITS && text.bytes().all(|byte| byte.is_ascii_hexdigit())
 }
 
 /// Removes a file if it exists.
