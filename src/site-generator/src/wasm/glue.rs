@@ -6,8 +6,8 @@ use crate::error::Error;
 pub(super) const LOADER: &str = "./__wasm_split.js";
 
 pub(super) fn patch(glue: &str) -> Result<String, Error> {
-    let glue = inline_try_catch(glue);
-    let glue = add_ascii_fast_path(&glue);
+    let glue = inline_try_catch(glue)?;
+    let glue = add_ascii_fast_path(&glue)?;
     let glue = replace_init(&glue)?;
     replace_loader(&glue)
 }
@@ -16,35 +16,45 @@ pub(super) fn patch(glue: &str) -> Result<String, Error> {
 ///
 /// wasm-bindgen passes a closure and its arguments to a helper instead, which allocates on every call. A running lab
 /// makes tens of thousands of such calls.
-fn inline_try_catch(glue: &str) -> String {
+fn inline_try_catch(glue: &str) -> Result<String, Error> {
     let mut patched = String::new();
+    let mut try_count = 0;
+    let mut catch_count = 0;
     for line in glue.lines() {
         if let Some((name, rest)) = line.split_once("function() { return handleError(function (") {
             patched.extend([name, "function (", rest, " try {"]);
+            try_count += 1;
         } else if line.trim() == "}, arguments); }," {
             patched.push_str("} catch (e) { return handleError(() => { throw e; }, []); } },");
+            catch_count += 1;
         } else {
             patched.push_str(line);
         }
         patched.push('\n');
     }
-    patched
+    if try_count == 0 || try_count != catch_count {
+        return Err(pattern_not_found("handleError(function (…) {…}, arguments)"));
+    }
+    Ok(patched)
 }
 
 /// Decodes short ASCII strings without `TextDecoder`, whose overhead exceeds the cost of copying them.
 ///
 /// Every animation frame passes dozens of them, such as attribute names and numbers.
-fn add_ascii_fast_path(glue: &str) -> String {
+fn add_ascii_fast_path(glue: &str) -> Result<String, Error> {
     let signature = "function decodeText(bytes) {";
+    if !glue.contains(signature) {
+        return Err(pattern_not_found(signature));
+    }
     let fast_path =
         "if (bytes.length < 32 && bytes.every(byte => byte < 128)) return String.fromCharCode.apply(null, bytes);";
-    glue.replacen(signature, &format!("{signature}\n{fast_path}"), 1)
+    Ok(glue.replacen(signature, &format!("{signature}\n{fast_path}"), 1))
 }
 
 /// Replaces wasm-bindgen's init functions with the only one that `boot.js` needs.
 fn replace_init(glue: &str) -> Result<String, Error> {
     let Some((before_init, _)) = glue.split_once("async function __wbg_load(") else {
-        return Err(Error::Asset("wasm-bindgen's glue has no `__wbg_load`; has its version changed?".to_owned()));
+        return Err(pattern_not_found("__wbg_load"));
     };
     Ok([before_init, include_str!("start.js")].concat())
 }
@@ -56,6 +66,7 @@ fn replace_loader(glue: &str) -> Result<String, Error> {
     let is_import =
         |line: &&str| line.starts_with("import * as import") && line.trim_end_matches(';').ends_with(&from_clause);
     let first_import = glue.lines().find(is_import);
+    // The name is the fourth word of `import * as NAME from …`.
     let Some(name) = first_import.and_then(|line| line.split_whitespace().nth(3)) else {
         return Err(Error::Asset("wasm-bindgen's glue imports no loader for the side modules".to_owned()));
     };
@@ -79,6 +90,10 @@ fn replace_loader(glue: &str) -> Result<String, Error> {
     Ok(lines.join("\n") + "\n")
 }
 
+fn pattern_not_found(pattern: &str) -> Error {
+    Error::Asset(format!("wasm-bindgen's glue has no `{pattern}`; has its version changed?"))
+}
+
 /// Returns whether a character can't be part of a name that wasm-bindgen generates.
 pub(super) fn is_name_boundary(character: char) -> bool {
     !character.is_ascii_alphanumeric() && character != '_'
@@ -92,7 +107,15 @@ mod tests {
     fn a_throwing_import_gets_its_own_try_block() {
         let glue = "  __wbg_a: function() { return handleError(function (arg0) {\n    return arg0.a();\n  }, arguments); },\n  b: 1\n";
         let expected = "  __wbg_a: function (arg0) { try {\n    return arg0.a();\n} catch (e) { return handleError(() => { throw e; }, []); } },\n  b: 1\n";
-        assert_eq!(inline_try_catch(glue), expected);
+        assert_eq!(inline_try_catch(glue).unwrap(), expected);
+        assert!(inline_try_catch("let wasm;").is_err());
+        assert!(inline_try_catch(&glue.replace("arguments", "args")).is_err(), "a `try` would have no `catch`");
+    }
+
+    #[test]
+    fn the_ascii_fast_path_needs_the_expected_signature() {
+        assert!(add_ascii_fast_path("function decodeText(bytes) {}").unwrap().contains("fromCharCode"));
+        assert!(add_ascii_fast_path("function decodeText(ptr, len) {}").is_err());
     }
 
     #[test]
