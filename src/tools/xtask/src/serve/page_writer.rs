@@ -4,8 +4,8 @@
 //! built the search index and checked the links. Either reply can be `failed`.
 
 use std::io::{BufRead as _, BufReader, Write as _};
-use std::path::Path;
-use std::process::{Child, ChildStdout, Command, Stdio};
+use std::path::{Path, PathBuf};
+use std::process::{Child, ChildStdout, Stdio};
 
 use crate::error::{Error, Result};
 use crate::project::Project;
@@ -14,7 +14,9 @@ use crate::site::{cutset, draft};
 
 /// A handle to the process, which starts on first use and exits when this is dropped.
 pub(super) struct PageWriter {
-    command: Command,
+    project: Project,
+    site_dir: PathBuf,
+    pagefind: Option<PathBuf>,
     process: Option<Process>,
     /// Whether the second reply to the last write is still unread.
     is_link_check_pending: bool,
@@ -22,9 +24,13 @@ pub(super) struct PageWriter {
 
 impl PageWriter {
     pub(super) fn new(project: &Project, site_dir: &Path, pagefind: Option<&Path>) -> Self {
-        let mut command = draft::prerender_command(project, &cutset::minimal_path(project), site_dir, pagefind);
-        command.arg("--resident").stdin(Stdio::piped()).stdout(Stdio::piped());
-        Self { command, process: None, is_link_check_pending: false }
+        Self {
+            project: project.clone(),
+            site_dir: site_dir.to_owned(),
+            pagefind: pagefind.map(Path::to_owned),
+            process: None,
+            is_link_check_pending: false,
+        }
     }
 
     /// Writes the pages, and returns how many changed. Their links are checked afterwards, in the background.
@@ -33,7 +39,7 @@ impl PageWriter {
         let _ = self.wait_for_link_check();
         let process = match &mut self.process {
             Some(process) => process,
-            None => self.process.insert(Process::start(&mut self.command)?),
+            None => self.process.insert(Process::start(&self.project, &self.site_dir, self.pagefind.as_deref())?),
         };
         process.request_write();
         let reply = self.read_reply()?;
@@ -50,7 +56,7 @@ impl PageWriter {
         Ok(())
     }
 
-    /// Stops the process, so that the next write uses a newly built `cutset`.
+    /// Stops the process, so that the next write uses a newly built `cutset` and code editor.
     pub(super) fn stop(&mut self) {
         self.process = None;
         self.is_link_check_pending = false;
@@ -74,8 +80,10 @@ struct Process {
 }
 
 impl Process {
-    fn start(command: &mut Command) -> Result<Self> {
-        let mut child = command.spawn().map_err(|error| shell::launch_error(command, &error))?;
+    fn start(project: &Project, site_dir: &Path, pagefind: Option<&Path>) -> Result<Self> {
+        let mut command = draft::prerender_command(project, &cutset::minimal_path(project), site_dir, pagefind);
+        command.arg("--resident").stdin(Stdio::piped()).stdout(Stdio::piped());
+        let mut child = command.spawn().map_err(|error| shell::launch_error(&command, &error))?;
         let stdout = BufReader::new(child.stdout.take().expect("stdout is piped"));
         Ok(Self { child, stdout })
     }

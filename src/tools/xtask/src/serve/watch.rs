@@ -11,9 +11,9 @@ use super::session::Session;
 use crate::error::Result;
 use crate::project::{Priority, Project};
 use crate::shell;
-use crate::site::cutset;
 use crate::site::draft::{self, FunctionNames};
 use crate::site::stamp::{CODE_PATHS, CONTENT_PATHS};
+use crate::site::{cutset, editor};
 use crate::snapshot::Snapshot;
 
 const POLL_INTERVAL: Duration = Duration::from_millis(25);
@@ -81,7 +81,7 @@ impl WatchedFiles {
         Self { paths, last_seen: Snapshot::of_paths(&project.root, paths) }
     }
 
-    /// Returns the files that changed since the last call. Editors save in several steps, so this waits until two
+    /// Returns the files that changed since the last call. A save can take several steps, so this waits until two
     /// snapshots in a row agree.
     fn take_changes(&mut self, project: &Project) -> Vec<PathBuf> {
         let mut changed = Vec::new();
@@ -111,14 +111,18 @@ enum Rebuild {
     Protocol,
     /// Both the app and the pages before the reload, because they must agree on how a lab is encoded.
     All,
+    /// The repairs' code editor, and then the same as `All`.
+    EditorAndAll,
 }
 
 impl Rebuild {
     fn for_path(path: &Path) -> Self {
-        if is_editor_temp_file(path) || IGNORED_DIRS.iter().any(|dir| path.starts_with(dir)) {
+        if is_swap_or_backup_file(path) || IGNORED_DIRS.iter().any(|dir| path.starts_with(dir)) {
             Self::Nothing
         } else if CONTENT_PATHS.iter().any(|dir| path.starts_with(dir)) {
             Self::Pages
+        } else if path.starts_with(editor::SOURCE_DIR) {
+            Self::EditorAndAll
         } else if path.starts_with("src/ui") {
             Self::App
         } else if path.starts_with("src/viz") {
@@ -134,13 +138,19 @@ impl Rebuild {
     fn run(self, session: &mut Session<'_>) -> Result<()> {
         let Session { project, site_dir, pages, status, .. } = session;
         let started = Instant::now();
+        // The editor is optional, so a missing npm must not block other rebuilds.
+        if self == Self::EditorAndAll
+            && let Err(error) = editor::bundle(project)
+        {
+            eprintln!("Could not rebuild the editor: {error}");
+        }
         match self {
             Self::Nothing => return Ok(()),
             Self::Pages => {
                 pages.write()?;
             }
             Self::App | Self::Viz | Self::Protocol => rebuild_app(project, site_dir)?,
-            Self::All => {
+            Self::All | Self::EditorAndAll => {
                 thread::scope(|scope| {
                     let app_job = scope.spawn(|| rebuild_app(project, site_dir));
                     cutset::build_minimal(project)?;
@@ -153,6 +163,7 @@ impl Rebuild {
         status.reload_pages();
         milestone::report(milestone::PAGE_UPDATED, started);
 
+        // The author can already see the change. The remaining steps bring the posters and the file reader up to date.
         if matches!(self, Self::Viz | Self::Protocol) {
             cutset::build_minimal(project)?;
             pages.stop();
@@ -161,7 +172,7 @@ impl Rebuild {
         if matches!(self, Self::App | Self::Viz | Self::Protocol) && pages.write()? > 0 {
             status.reload_pages();
         }
-        if matches!(self, Self::Protocol | Self::All) {
+        if matches!(self, Self::Protocol | Self::All | Self::EditorAndAll) {
             draft::publish_code(&draft::build_file_reader(project)?, site_dir)?;
         }
         pages.wait_for_link_check()?;
@@ -175,7 +186,7 @@ fn rebuild_app(project: &Project, site_dir: &Path) -> Result<()> {
     draft::publish_app(project, FunctionNames::Keep, site_dir)
 }
 
-fn is_editor_temp_file(path: &Path) -> bool {
+fn is_swap_or_backup_file(path: &Path) -> bool {
     let name = path.file_name().unwrap_or_default().to_string_lossy();
     name.starts_with(['.', '#']) || name.ends_with('~')
 }
@@ -198,6 +209,7 @@ mod tests {
             ("src/sim/src/lib.rs", Rebuild::All),
             ("src/site-generator/src/lib.rs", Rebuild::All),
             ("src/tools/compress/src/lib.rs", Rebuild::All),
+            ("src/page/editor/editor.js", Rebuild::EditorAndAll),
             ("Cargo.lock", Rebuild::All),
             ("src/tools/bindgen/src/main.rs", Rebuild::Nothing),
             ("src/tools/release-zip/src/main.rs", Rebuild::Nothing),

@@ -1,4 +1,4 @@
-//! Bundles the script editor with CodeMirror from npm. Without it, repairs get a plain text box.
+//! Bundles the repairs' code editor with CodeMirror from npm. A site without this bundle shows a plain text box.
 //!
 //! The sources are copied to `.tools/editor/` and bundled there, which keeps `node_modules` out of `src/`.
 
@@ -10,7 +10,7 @@ use crate::project::Project;
 use crate::shell;
 use crate::tools::npm;
 
-const SOURCE_DIR: &str = "src/page/editor";
+pub(crate) const SOURCE_DIR: &str = "src/page/editor";
 const SOURCE_FILES: [&str; 3] = ["package.json", "package-lock.json", "editor.js"];
 
 /// Installs CodeMirror and builds the bundle, unless it is up to date.
@@ -22,7 +22,8 @@ pub(crate) fn bundle(project: &Project) -> Result<()> {
     let npm = project.find_program("npm").ok_or_else(|| Error::new("CodeMirror needs npm on the PATH"))?;
     let build_dir = build_dir(project);
     let bundle = build_dir.join("bundle.js");
-    let has_dependencies = bundle.is_file() && is_copy_up_to_date(project, "package-lock.json");
+    // An existing bundle proves that `npm ci` succeeded with the copied lock file.
+    let is_codemirror_installed = bundle.is_file() && is_copy_up_to_date(project, "package-lock.json");
 
     // If this build fails, the old bundle must not look up to date.
     let _ = fs::remove_file(&bundle);
@@ -30,7 +31,7 @@ pub(crate) fn bundle(project: &Project) -> Result<()> {
     for name in SOURCE_FILES {
         fs::copy(project.path(SOURCE_DIR).join(name), build_dir.join(name)).map_err(Error::io(&build_dir))?;
     }
-    if !has_dependencies {
+    if !is_codemirror_installed {
         println!("Installing CodeMirror into .tools/editor/");
         let mut install = project.command(npm);
         install.args(["ci", "--no-audit", "--no-fund"]).args(npm::FAIL_FAST_ARGS);
