@@ -21,6 +21,16 @@ use super::peer::{ConnectionCounts, Peer};
 /// The limit for a request line and its headers together. The course's own requests need a tenth of it.
 const HEADER_BYTES_MAX: usize = 16 * 1024;
 
+const WANTED_OPEN_FILES: u64 = 8192;
+/// Assumed if the open-file limit can't be read or raised.
+const FALLBACK_OPEN_FILES: u64 = 256;
+/// Descriptors that are left for the rest of the program.
+const RESERVED_OPEN_FILES: u64 = 64;
+/// The socket, and the file that is being sent.
+const OPEN_FILES_PER_CONNECTION: u64 = 2;
+const FEWEST_CONNECTIONS: u64 = 32;
+const MOST_CONNECTIONS: u64 = 4000;
+
 /// Limits that keep one client from starving the others.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Limits {
@@ -37,11 +47,10 @@ pub(super) struct Limits {
 impl Limits {
     /// Allows about 600 browsers with six connections each, if the process's open-file limit can be raised that far.
     pub(super) fn for_this_machine() -> Self {
-        let open_files_max = rlimit::increase_nofile_limit(8192).unwrap_or(256);
-        // A connection needs two descriptors, for its socket and the file it reads. A few are kept in reserve.
-        let affordable_connections = (open_files_max / 2).saturating_sub(32);
+        let open_files_max = rlimit::increase_nofile_limit(WANTED_OPEN_FILES).unwrap_or(FALLBACK_OPEN_FILES);
+        let affordable_connections = open_files_max.saturating_sub(RESERVED_OPEN_FILES) / OPEN_FILES_PER_CONNECTION;
         Self {
-            connections_max: affordable_connections.clamp(32, 4000) as usize,
+            connections_max: affordable_connections.clamp(FEWEST_CONNECTIONS, MOST_CONNECTIONS) as usize,
             header_timeout: Duration::from_secs(20),
             write_timeout: Duration::from_secs(30),
             shutdown_timeout: Duration::from_secs(5),
@@ -52,7 +61,7 @@ impl Limits {
 /// Accepts connections until `shutdown` completes, and then lets responses in flight finish.
 ///
 /// `peer_limit(peer, is_busy)` returns how many connections a peer may hold; any more are closed at once. The server is
-/// busy when more than half of its connections are in use.
+/// busy when more than half of its connections are in use, counting the new one.
 pub(super) async fn serve(
     mut listener: TcpListener,
     router: Router,
@@ -118,30 +127,33 @@ mod tests {
 
     use super::*;
 
-    /// More than the kernel buffers for a client that doesn't read.
+    /// Too large for the kernel's socket buffers, so the server's write blocks if the client stops reading.
     const LARGE_BODY_BYTES: usize = 64 << 20;
     const SHORT: Duration = Duration::from_millis(200);
     const LONG: Duration = Duration::from_secs(60);
     const GENEROUS: Limits =
         Limits { connections_max: 100, header_timeout: LONG, write_timeout: LONG, shutdown_timeout: LONG };
 
-    /// Starts a server, which shuts down when the returned sender is used or dropped.
-    async fn start(limits: Limits) -> (SocketAddr, oneshot::Sender<()>, tokio::task::JoinHandle<()>) {
+    struct TestServer {
+        address: SocketAddr,
+        /// The server shuts down when this is used or dropped.
+        stop: oneshot::Sender<()>,
+        task: tokio::task::JoinHandle<()>,
+    }
+
+    async fn start(limits: Limits) -> TestServer {
         start_with_peer_limit(limits, |_, _| usize::MAX).await
     }
 
-    async fn start_with_peer_limit(
-        limits: Limits,
-        peer_limit: fn(Peer, bool) -> usize,
-    ) -> (SocketAddr, oneshot::Sender<()>, tokio::task::JoinHandle<()>) {
+    async fn start_with_peer_limit(limits: Limits, peer_limit: fn(Peer, bool) -> usize) -> TestServer {
         let router = Router::new()
             .route("/", get(|| async { "here" }))
             .route("/large", get(|| async { vec![b'x'; LARGE_BODY_BYTES] }));
         let listener = TcpListener::bind("127.0.0.1:0").await.unwrap();
         let address = listener.local_addr().unwrap();
         let (stop, stopped) = oneshot::channel();
-        let server = tokio::spawn(serve(listener, router, limits, peer_limit, async { drop(stopped.await) }));
-        (address, stop, server)
+        let task = tokio::spawn(serve(listener, router, limits, peer_limit, async { drop(stopped.await) }));
+        TestServer { address, stop, task }
     }
 
     async fn connect(address: SocketAddr, request: &str) -> TcpStream {
@@ -167,7 +179,7 @@ mod tests {
 
     #[tokio::test]
     async fn a_client_that_trickles_its_headers_is_disconnected() {
-        let (address, _stop, _) = start(Limits { header_timeout: SHORT, ..GENEROUS }).await;
+        let TestServer { address, stop: _stop, .. } = start(Limits { header_timeout: SHORT, ..GENEROUS }).await;
         let mut slow = connect(address, "GET / HTTP/1.1\r\nx: ").await;
         let started = Instant::now();
         while slow.write_all(b"x").await.is_ok() {
@@ -179,7 +191,8 @@ mod tests {
 
     #[tokio::test]
     async fn an_idle_connection_is_closed_so_that_others_can_connect() {
-        let (address, _stop, _) = start(Limits { connections_max: 1, header_timeout: SHORT, ..GENEROUS }).await;
+        let TestServer { address, stop: _stop, .. } =
+            start(Limits { connections_max: 1, header_timeout: SHORT, ..GENEROUS }).await;
         let idle = connect(address, GET_KEEP_ALIVE).await;
         let waiting = connect(address, GET_AND_CLOSE).await;
         assert!(is_ok_response(&read_until_closed(waiting).await));
@@ -188,7 +201,8 @@ mod tests {
 
     #[tokio::test]
     async fn a_client_that_stops_reading_is_disconnected() {
-        let (address, _stop, _) = start(Limits { connections_max: 1, write_timeout: SHORT, ..GENEROUS }).await;
+        let TestServer { address, stop: _stop, .. } =
+            start(Limits { connections_max: 1, write_timeout: SHORT, ..GENEROUS }).await;
         let stalled = connect(address, GET_LARGE).await;
         // Only one connection is allowed, so this is served only once the stalled client is disconnected.
         assert!(is_ok_response(&read_until_closed(connect(address, GET_AND_CLOSE).await).await));
@@ -197,7 +211,7 @@ mod tests {
 
     #[tokio::test]
     async fn an_address_at_its_limit_is_refused_until_it_closes_a_connection() {
-        let (address, _stop, _) = start_with_peer_limit(GENEROUS, |_, _| 2).await;
+        let TestServer { address, stop: _stop, .. } = start_with_peer_limit(GENEROUS, |_, _| 2).await;
         let _idle = connect(address, "").await;
         let mut second = connect(address, "").await;
         assert_eq!(read_until_closed(connect(address, GET_AND_CLOSE).await).await, b"");
@@ -207,9 +221,10 @@ mod tests {
     }
 
     #[tokio::test]
-    async fn a_server_is_busy_once_half_of_its_connections_are_taken() {
+    async fn a_server_is_busy_if_a_new_connection_makes_it_more_than_half_full() {
         let unless_busy = |_, is_busy| if is_busy { 0 } else { usize::MAX };
-        let (address, _stop, _) = start_with_peer_limit(Limits { connections_max: 4, ..GENEROUS }, unless_busy).await;
+        let TestServer { address, stop: _stop, .. } =
+            start_with_peer_limit(Limits { connections_max: 4, ..GENEROUS }, unless_busy).await;
         let _first = connect(address, "").await;
         assert!(is_ok_response(&read_until_closed(connect(address, GET_AND_CLOSE).await).await));
         let _second = connect(address, "").await;
@@ -218,7 +233,7 @@ mod tests {
 
     #[tokio::test]
     async fn an_unneeded_request_body_is_not_awaited() {
-        let (address, _stop, _) = start(GENEROUS).await;
+        let TestServer { address, stop: _stop, .. } = start(GENEROUS).await;
         let request = "POST / HTTP/1.1\r\nhost: x\r\ncontent-length: 99999999999\r\n\r\nonly this";
         let response = read_until_closed(connect(address, request).await).await;
         assert!(response.starts_with(b"HTTP/1.1 405 "), "{}", String::from_utf8_lossy(&response));
@@ -226,7 +241,7 @@ mod tests {
 
     #[tokio::test]
     async fn oversized_headers_are_rejected() {
-        let (address, _stop, _) = start(GENEROUS).await;
+        let TestServer { address, stop: _stop, .. } = start(GENEROUS).await;
         let request = format!("GET / HTTP/1.1\r\nx: {}", "x".repeat(2 * HEADER_BYTES_MAX));
         let response = read_until_closed(connect(address, &request).await).await;
         assert!(response.starts_with(b"HTTP/1.1 431 "), "{}", String::from_utf8_lossy(&response));
@@ -234,7 +249,7 @@ mod tests {
 
     #[tokio::test]
     async fn shutdown_finishes_responses_in_flight_and_closes_idle_connections() {
-        let (address, stop, server) = start(GENEROUS).await;
+        let TestServer { address, stop, task } = start(GENEROUS).await;
         let idle = connect(address, GET_KEEP_ALIVE).await;
         let mut reading = connect(address, GET_LARGE).await;
         let mut first = [0; 4];
@@ -242,16 +257,16 @@ mod tests {
         stop.send(()).unwrap();
         assert!(is_ok_response(&read_until_closed(idle).await));
         assert!(read_until_closed(reading).await.len() > LARGE_BODY_BYTES, "the response in flight is completed");
-        timeout(LONG, server).await.expect("the server shuts down").unwrap();
+        timeout(LONG, task).await.expect("the server shuts down").unwrap();
         assert!(TcpStream::connect(address).await.is_err(), "new connections are refused");
     }
 
     #[tokio::test]
     async fn shutdown_does_not_wait_forever() {
-        let (address, stop, server) = start(Limits { shutdown_timeout: SHORT, ..GENEROUS }).await;
+        let TestServer { address, stop, task } = start(Limits { shutdown_timeout: SHORT, ..GENEROUS }).await;
         let mut stalled = connect(address, GET_LARGE).await;
         stalled.read_exact(&mut [0; 4]).await.unwrap();
         stop.send(()).unwrap();
-        timeout(LONG, server).await.expect("the server shuts down").unwrap();
+        timeout(LONG, task).await.expect("the server shuts down").unwrap();
     }
 }

@@ -76,9 +76,9 @@ fn minify(css: &str) -> String {
             // A comment separates two words, just like a space.
             push_space(&mut minified);
         } else if character == '"' || character == '\'' {
-            let end = rest[1..].find(character).map_or(rest.len(), |index| index + 2);
-            minified.push_str(&rest[..end]);
-            rest = &rest[end..];
+            let (string, after) = split_after_string(rest, character);
+            minified.push_str(string);
+            rest = after;
         } else if character.is_whitespace() {
             push_space(&mut minified);
             rest = rest.trim_start();
@@ -99,6 +99,12 @@ fn minify(css: &str) -> String {
     }
     trim_space(&mut minified);
     minified
+}
+
+/// Splits CSS that starts with `quote` just after the closing quote, or at its end if there is none.
+fn split_after_string(css: &str, quote: char) -> (&str, &str) {
+    let closing_quote = css.match_indices(quote).nth(1);
+    css.split_at(closing_quote.map_or(css.len(), |(index, _)| index + quote.len_utf8()))
 }
 
 /// Adds a space unless the previous character makes it redundant. A space before `:` or around `+` can be significant.

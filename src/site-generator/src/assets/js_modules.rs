@@ -1,5 +1,7 @@
-//! Joins ES modules into one classic script. It reads lines, not JavaScript: `src/page/README.md` lists what it
-//! accepts.
+//! Joins ES modules into one classic script.
+//!
+//! There is no JavaScript parser here, so each import or export must start a line and have one of the forms listed in
+//! `src/page/README.md`.
 
 use std::collections::BTreeMap;
 use std::fs;

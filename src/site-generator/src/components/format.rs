@@ -1,5 +1,7 @@
 //! Formats numbers, times and words as plain text.
 
+use std::time::Duration;
+
 /// Formats the number of a part. The largest symbol is X.
 pub(crate) fn roman_numeral(number: usize) -> String {
     let mut rest = number;
@@ -32,11 +34,11 @@ pub(crate) fn format_minutes(minutes: u32) -> String {
 
 /// Formats a moment in a run: "2500 ms", or "12 s" for whole seconds from ten on.
 pub(crate) fn format_moment(time: sim::Time) -> String {
-    let micros = time.0;
-    if micros >= 10_000_000 && micros.is_multiple_of(1_000_000) {
-        format!("{} s", micros / 1_000_000)
+    let elapsed = Duration::from_micros(time.0);
+    if elapsed.as_secs() >= 10 && elapsed.subsec_micros() == 0 {
+        format!("{} s", elapsed.as_secs())
     } else {
-        format!("{} ms", micros / 1_000)
+        format!("{} ms", elapsed.as_millis())
     }
 }
 

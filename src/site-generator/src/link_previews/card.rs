@@ -10,6 +10,8 @@ use crate::error::Error;
 pub(super) const WIDTH: u32 = 1200;
 pub(super) const HEIGHT: u32 = 630;
 const TITLE_WIDTH: usize = 1080;
+const MIN_TITLE_FONT_SIZE: usize = 40;
+const MAX_TITLE_FONT_SIZE: usize = 72;
 
 const CARD_CSS: &str = ".eyebrow{font:500 22px \"Cutset Sans\"}.title,.name{font-family:\"Cutset Display\"}\
     .name{font-size:52px}.stage-svg{overflow:visible}";
@@ -25,7 +27,7 @@ pub(super) fn draw(course: &Course, lesson: &Lesson, lab: &Lab, css: &str) -> Re
     let part = course.parts.iter().find(|part| part.id == lesson.part).map_or("", |part| &part.title);
     // Fit the title on one line, assuming that a character is half as wide as it is high.
     let character_count = lesson.meta.title.chars().count();
-    let font_size = (2 * TITLE_WIDTH / character_count.max(1)).clamp(40, 72);
+    let font_size = (2 * TITLE_WIDTH / character_count.max(1)).clamp(MIN_TITLE_FONT_SIZE, MAX_TITLE_FONT_SIZE);
     let markup = html! {
         svg xmlns="http://www.w3.org/2000/svg" width=(WIDTH) height=(HEIGHT) viewBox=(format!("0 0 {WIDTH} {HEIGHT}")) {
             style { (PreEscaped(css)) (PreEscaped(CARD_CSS)) }

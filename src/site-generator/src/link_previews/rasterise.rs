@@ -105,9 +105,12 @@ mod tests {
         let tree = Tree::from_str(&svg, &Options::default(), &resolvers).unwrap();
         let resvg::usvg::Node::Text(text) = &tree.root().children()[0] else { panic!("expected a text node") };
         let span = &text.chunks()[0].spans()[0];
-        assert_eq!(fonts.select_font(span.font()), Some(FontKey(3)));
+        let FontKey(face_index) = fonts.select_font(span.font()).unwrap();
+        assert_eq!(FACES[face_index as usize].file_stem, "serif-italic");
         assert_eq!(span.font_size().get() as u32, 28);
         let png = to_png(&svg, &fonts).unwrap();
-        assert_eq!(png[16..24], [0, 0, 4, 176, 0, 0, 2, 118], "1200 by 630");
+        // A PNG's header has its width and height at these offsets.
+        assert_eq!(png[16..20], 1200_u32.to_be_bytes());
+        assert_eq!(png[20..24], 630_u32.to_be_bytes());
     }
 }

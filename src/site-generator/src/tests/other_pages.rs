@@ -29,7 +29,7 @@ fn the_home_page_offers_routes_and_symptoms() {
         "<g class=\"is-on\"><rect x=\"24.89%\" width=\"12.45%\"",
         ">1 to 2</text>",
     ] {
-        assert!(home.contains(expected), "{expected} is missing in {home}");
+        assert!(home.contains(expected), "{expected} is missing from {home}");
     }
     let summary = starting_points::summary(&course()).0;
     assert!(summary.contains("Or take <a href=\"#ways-in\">10 minutes</a>, or <a href=\"#symptoms\">"), "{summary}");
@@ -96,7 +96,9 @@ fn links_between_lessons_stay_within_the_whole_course_page() {
     ] {
         assert!(html.contains(expected), "{expected} is missing");
     }
-    assert!(!html.contains("Keep this prediction"), "buttons are omitted");
+    let skip_button = "value=\"skip\"";
+    assert!(page("part/one/index.html").contains(skip_button));
+    assert!(!html.contains(skip_button), "a prediction's buttons are omitted");
 }
 
 #[test]
@@ -128,7 +130,7 @@ fn a_timetable_subtracts_skipped_sections_and_adds_breaks() {
         "2. Lesson &lt;two&gt;</a></td><td>20</td>",
         "<td>1:02</td><th scope=\"row\">End, and total</th><td><b>62</b></td>",
     ] {
-        assert!(html.contains(row), "{row} is missing in {html}");
+        assert!(html.contains(row), "{row} is missing from {html}");
     }
 }
 

@@ -5,7 +5,9 @@ use std::thread;
 
 use crate::error::Error;
 
-/// Applies `operation` to each item, on all cores. Returns the results in the items' order, or the first error.
+/// Applies `operation` to each item, on all cores, and returns the results in the items' order.
+///
+/// Every item is processed even if some fail. The error returned is that of the earliest failing item in the list.
 pub(crate) fn try_map<T: Sync, R: Send>(
     items: &[T],
     operation: impl Fn(&T) -> Result<R, Error> + Sync,

@@ -22,6 +22,7 @@ pub(super) fn group_similar_functions(wasm: &[u8]) -> Result<Vec<u8>, Error> {
         }
     }
     let order = compress::order_by_similarity(&bodies);
+    // Imported functions come first and keep their indexes. The defined ones follow in their new order.
     let mut new_indexes = Vec::from_iter((0..).take(import_count as usize + order.len()));
     for (new_index, old_position) in (import_count..).zip(&order) {
         new_indexes[import_count as usize + old_position] = new_index;

@@ -49,7 +49,8 @@ impl Renamer {
     fn rewrite_script(&mut self, script: &str) -> String {
         let words = script.split_inclusive(glue::is_name_boundary).map(|word| {
             let name = word.trim_end_matches(glue::is_name_boundary);
-            self.shorten(name) + &word[name.len()..]
+            let separator = &word[name.len()..];
+            self.shorten(name) + separator
         });
         words.collect()
     }

@@ -70,8 +70,9 @@ pub(super) fn run(inputs: SplitInputs, out: &Path) -> Result<SplitModules, Error
 
 /// Returns the names in the loader's line `const { a, b, } = initSync(…)`.
 fn parse_shared_exports(loader: &str) -> Vec<String> {
-    let names = loader.split_once(" = initSync(").and_then(|(before, _)| before.rsplit_once('{'));
-    let names = names.map_or("", |(_, names)| names).trim_end_matches(['}', ' ']);
+    let Some((before_call, _)) = loader.split_once(" = initSync(") else { return Vec::new() };
+    let Some((_, after_brace)) = before_call.rsplit_once('{') else { return Vec::new() };
+    let names = after_brace.trim_end_matches(['}', ' ']);
     names.split(',').map(|name| name.trim().to_owned()).filter(|name| !name.is_empty()).collect()
 }
 

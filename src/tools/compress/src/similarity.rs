@@ -36,7 +36,9 @@ pub fn order_by_similarity(pieces: &[&[u8]]) -> Vec<usize> {
             let piece = unplaced[index];
             let overlap = overlaps[piece];
             let gram_count = grams[piece].len() as f64;
-            overlap / (1.0 + grams[latest].len() as f64 + gram_count - overlap.min(gram_count))
+            // The extra 1 avoids dividing by zero when both pieces are too short to have a 4-gram.
+            let union_size = 1.0 + grams[latest].len() as f64 + gram_count - overlap.min(gram_count);
+            overlap / union_size
         };
         // A reversed `min_by` picks the first of several equally good pieces, whereas `max_by` would pick the last.
         best_index = (0..unplaced.len())

@@ -96,25 +96,25 @@ impl Project {
         Ok(file)
     }
 
-    /// Moves a program to `.tools/bin/NAME`.
+    /// Moves a program to `.tools/bin/NAME`, replacing any older version.
     pub(crate) fn move_into_tools(&self, program: &Path, name: &str) -> Result<()> {
-        let destination = self.prepare_tool_path(name)?;
+        let destination = self.ensure_bin_dir()?.join(executable_name(name));
+        remove_old_version(&destination);
         fs::rename(program, destination).map_err(Error::io(program))
     }
 
-    /// Makes `.tools/bin/NAME` a symlink to a program.
+    /// Makes `.tools/bin/NAME` a symlink to a program, replacing any older version.
     pub(crate) fn link_into_tools(&self, program: &Path, name: &str) -> Result<()> {
-        let destination = self.prepare_tool_path(name)?;
+        let destination = self.ensure_bin_dir()?.join(executable_name(name));
+        remove_old_version(&destination);
         symlink(program, destination).map_err(Error::io(program))
     }
 
-    /// Returns `.tools/bin/NAME`, after creating the directory and removing any older version.
-    fn prepare_tool_path(&self, name: &str) -> Result<PathBuf> {
+    /// Returns `.tools/bin`, and creates it if it is missing.
+    fn ensure_bin_dir(&self) -> Result<PathBuf> {
         let bin_dir = self.tools_dir().join("bin");
         fs::create_dir_all(&bin_dir).map_err(Error::io(&bin_dir))?;
-        let path = bin_dir.join(executable_name(name));
-        let _ = fs::remove_file(&path);
-        Ok(path)
+        Ok(bin_dir)
     }
 
     /// Searches the project's tools, and then the `PATH`. `program` may also be an absolute path.
@@ -133,6 +133,11 @@ impl Project {
 /// Appends `.exe` on Windows.
 pub(crate) fn executable_name(program: &str) -> String {
     format!("{program}{}", env::consts::EXE_SUFFIX)
+}
+
+fn remove_old_version(tool: &Path) {
+    // Usually there is none. One that can't be removed makes installing the new version fail.
+    let _ = fs::remove_file(tool);
 }
 
 fn cargo_program() -> OsString {

@@ -44,19 +44,19 @@ pub(super) fn check(
     Ok((text, exit_code_for(&report)))
 }
 
-/// Returns the models to check, strongest first.
+/// Returns the consistency models to check, strongest first.
 fn requested_levels(options: &Options) -> Result<Vec<Level>, String> {
     match options.consistency {
         None => Ok(vec![Level::Linearizable]),
-        Some(Consistency::Model(level)) => Ok(vec![level]),
+        Some(Consistency::ForOperations(level)) => Ok(vec![level]),
         Some(Consistency::Strongest) => Ok(Level::ALL.to_vec()),
-        Some(Consistency::Isolation(level)) => {
+        Some(Consistency::ForTransactions(level)) => {
             Err(format!("`--consistency {}` is for transactions; try `linearizable` or `strongest`", level.name))
         }
     }
 }
 
-/// Returns the code for the strongest requested model that isn't ruled out.
+/// Returns the code for the strongest requested consistency model that isn't ruled out.
 fn exit_code_for(report: &Report) -> u8 {
     for (_, verdict) in &report.verdicts {
         match verdict {

@@ -16,7 +16,7 @@ Consistency models:
                          monotonic-writes, writes-follow-reads
   for transactions       strict-serializable, serializable, snapshot-isolation, read-committed,
                          or another of Elle's levels
-  for both               strongest, which reports every model that holds
+  for both               strongest, which reports every consistency model that holds
 
 Transactions on registers and lists are detected automatically. They look like this:
   {:type :ok, :f :txn, :process 0, :value [[:r 1 [7]] [:append 1 8]]}
@@ -25,10 +25,10 @@ They are checked for read committed, snapshot isolation and serializability, and
 --model, --pairs, --html and --jobs apply only to single operations.
 
 Exit codes:
-  0  the history satisfies the model
-  1  it violates the model
-  2  it can't be read, or none of its operations succeeded
-  3  unknown: a search hit its limit, or the model can't be checked";
+  0  the history satisfies the consistency model
+  1  the history violates it
+  2  the history can't be read, or none of its operations succeeded
+  3  unknown: a search hit its limit, or the consistency model can't be checked";
 
 #[derive(Clone, Debug, clap::Args)]
 #[command(after_help = AFTER_HELP)]
@@ -36,7 +36,7 @@ pub(crate) struct Options {
     /// The history: a JSON or EDN file, a Jepsen log, a folder in a Jepsen store, or - for standard input
     pub(super) history: PathBuf,
     /// The data type that the clients shared: register, kv, mutex or queue [default: inferred from the operations]
-    #[arg(long, value_parser = parse_model)]
+    #[arg(long, value_parser = parse_data_type)]
     pub(super) model: Option<ModelKind>,
     /// The consistency model to check; see below [default: linearizable, or serializable for transactions]
     #[arg(long)]
@@ -70,6 +70,7 @@ pub(crate) struct Options {
 
 impl Options {
     pub(super) fn read_options(&self) -> ReadOptions {
+        // Unless `is_exact` is set, 4 and "4" are read as the same value.
         ReadOptions { pairs: self.pairs, is_exact: self.exact_values }
     }
 
@@ -81,11 +82,11 @@ impl Options {
 /// The value of `--consistency`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Consistency {
-    /// A consistency model for single operations.
-    Model(Level),
-    /// An isolation level for transactions.
-    Isolation(NamedLevel),
-    /// Every model or level that applies to the history.
+    /// A consistency model, such as linearizability.
+    ForOperations(Level),
+    /// An isolation level, such as serializability.
+    ForTransactions(NamedLevel),
+    /// Every consistency model or isolation level that applies to the history.
     Strongest,
 }
 
@@ -99,10 +100,10 @@ impl FromStr for Consistency {
             return Ok(Self::Strongest);
         }
         if let Some(level) = NamedLevel::find(&name) {
-            return Ok(Self::Isolation(level));
+            return Ok(Self::ForTransactions(level));
         }
         if let Ok(level) = name.parse() {
-            return Ok(Self::Model(level));
+            return Ok(Self::ForOperations(level));
         }
         let mut known = Level::ALL.map(Level::name).to_vec();
         known.extend(NamedLevel::all().map(|level| level.name));
@@ -111,12 +112,12 @@ impl FromStr for Consistency {
     }
 }
 
-fn parse_model(name: &str) -> Result<ModelKind, String> {
+fn parse_data_type(name: &str) -> Result<ModelKind, String> {
     if matches!(name, "list-append" | "rw-register") {
         return Err("transactions are detected automatically; leave `--model` out".to_owned());
     }
     ModelKind::ALL.into_iter().find(|kind| kind.name() == name).ok_or_else(|| {
         let help = suggest(name, ModelKind::ALL.map(ModelKind::name));
-        format!("unknown model `{name}`; {help}")
+        format!("unknown data type `{name}`; {help}")
     })
 }

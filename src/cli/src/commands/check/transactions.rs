@@ -49,9 +49,9 @@ fn reject_single_operation_flags(options: &Options) -> Result<(), String> {
 fn requested_levels(options: &Options) -> Result<Vec<NamedLevel>, String> {
     match options.consistency {
         None => Ok(vec![Level::Serializable.into()]),
-        Some(Consistency::Isolation(level)) => Ok(vec![level]),
+        Some(Consistency::ForTransactions(level)) => Ok(vec![level]),
         Some(Consistency::Strongest) => Ok(Level::ALL.into_iter().rev().map(NamedLevel::from).collect()),
-        Some(Consistency::Model(level)) => Err(format!(
+        Some(Consistency::ForOperations(level)) => Err(format!(
             "`--consistency {}` is for single operations; \
              choose strict-serializable, serializable, snapshot-isolation or read-committed",
             level.name()

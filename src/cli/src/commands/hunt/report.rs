@@ -46,7 +46,7 @@ pub(super) fn print_totals(label: &str, totals: &HuntStats, elapsed: Duration) {
 
 fn format_totals(totals: &HuntStats, elapsed: Duration) -> String {
     let per_second = |count: u64| u128::from(count) * 1_000 / elapsed.as_millis().max(1);
-    let simulated_s = totals.simulated_us / 1_000_000;
+    let simulated_s = Duration::from_micros(totals.simulated_us).as_secs();
     format!(
         "{}, {}, {} in {} s ({} seeds and {} simulated seconds per second)",
         count_with_noun(totals.seed_count, "seed"),
@@ -65,14 +65,14 @@ pub(super) fn to_lab_file(failure: &FailingRun) -> String {
         "Found by `cutset hunt` with seed {}.\n{} breaks at {}.",
         failure.seed, violation.promise, violation.at
     );
-    let heading = LabHeader {
+    let header = LabHeader {
         id: &format!("hunt-{}", failure.seed),
         title: &violation.promise,
         caption: &violation.description,
         poster: violation.at.min(failure.shrunk.until),
         comment: &comment,
     };
-    to_lab_toml(&failure.shrunk, &heading)
+    to_lab_toml(&failure.shrunk, &header)
 }
 
 /// Shows progress on standard error: one line that updates in a terminal, or an occasional new line in a log.

@@ -9,8 +9,7 @@ use super::limits;
 
 #[derive(Debug, Default)]
 pub(super) struct RateLimiter {
-    /// The time at which each bucket will be full again. Storing this instead of a count means no timer has to refill
-    /// it.
+    /// The time at which each bucket will be full again. Unlike a token count, this needs no timer for refills.
     full_at: BTreeMap<IpAddr, Duration>,
 }
 

@@ -30,6 +30,7 @@ pub(super) fn summarize_actions(scenario: &Scenario) -> String {
     if !clauses.is_empty() {
         summary += &format!(" Then {}.", clauses.join("; "));
     }
+    // A truncated description ends in an ellipsis, which needs no full stop.
     summary.replace("….", "…")
 }
 

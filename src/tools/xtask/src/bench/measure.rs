@@ -27,7 +27,7 @@ pub(super) fn measure_baseline_ms(project: &Project, command: &str) -> Result<f6
     ms.ok_or_else(|| Error::new(format!("`{command}` must print milliseconds, but printed `{}`", output.trim())))
 }
 
-/// Panics if there are no samples.
+/// Returns the middle sample, or the larger of the middle two. Panics if there are no samples.
 pub(super) fn median(mut samples: Vec<f64>) -> f64 {
     samples.sort_by(f64::total_cmp);
     samples[samples.len() / 2]

@@ -226,7 +226,7 @@ fn select_around_failure(candidates: &[u32], conflicting: &[u32], failing: u32) 
         let position = candidates.partition_point(|&candidate| candidate < index);
         let end = candidates.len().min(position + context + 1);
         selected.extend(&candidates[position.saturating_sub(context)..end]);
-        // It may not be a candidate itself, because the failure of a weaker model can span several keys.
+        // The operation may not be a candidate, because a weaker consistency model can fail across several keys.
         selected.insert(index);
     }
     selected

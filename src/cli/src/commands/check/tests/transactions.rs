@@ -257,7 +257,7 @@ fn a_flag_that_does_not_apply_is_rejected() {
     let single = folder.path().join("single");
     std::fs::write(&single, json_lines("0 invoke write 1\n 0 ok write")).unwrap();
     let options = Options {
-        consistency: Some(Consistency::Isolation(check::transactions::Level::Serializable.into())),
+        consistency: Some(Consistency::ForTransactions(check::transactions::Level::Serializable.into())),
         ..default_options(single)
     };
     assert!(check_file(&options).unwrap_err().0.contains("`--consistency serializable` is for transactions"));

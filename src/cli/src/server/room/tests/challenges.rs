@@ -1,18 +1,33 @@
 //! Passed challenges, and their runs.
+//!
+//! In a participant's report, `run` is the encoded run. In the presenter's row, it is the id to fetch that run by.
 
 use super::*;
 
+/// The JSON field of a row that holds its run's summary.
+const SUMMARY: &str = "says";
+
+/// Returns the presenter's row for a challenge that was passed without sharing a run.
+fn row_without_run(lab_id: &str, fault_count: u16) -> Value {
+    json!({ "plate": lab_id, "faults": fault_count })
+}
+
 impl TestServer {
     /// Reports a passed challenge with these extra fields, and returns the status. `faults` defaults to 1.
-    async fn report_pass(&self, number: u32, lab_id: &str, mut fields: Value) -> u16 {
-        fields["seat"] = json!(seat_id(number));
+    async fn report_pass(&self, seat: u32, lab_id: &str, mut fields: Value) -> u16 {
+        fields["seat"] = json!(seat_id(seat));
         fields["done"] = json!(lab_id);
         fields.as_object_mut().unwrap().entry("faults").or_insert(json!(1));
         self.post(LOCAL, fields).await
     }
 
-    async fn fetch_run_code(&self, number: u64) -> Option<String> {
-        let reply = self.fetch(LOCAL, self.presenter_request("GET", &format!("run={number}")), "").await;
+    /// Returns the presenter's list, with one row per seat and lab.
+    async fn passed_challenges(&self) -> Value {
+        self.presenter_view().await["done"].take()
+    }
+
+    async fn fetch_run_code(&self, run_id: u64) -> Option<String> {
+        let reply = self.fetch(LOCAL, self.presenter_request("GET", &format!("run={run_id}")), "").await;
         assert_eq!(reply.status, if reply.json["code"].is_string() { 200 } else { 404 });
         reply.json["code"].as_str().map(str::to_owned)
     }
@@ -20,29 +35,52 @@ impl TestServer {
 
 #[tokio::test]
 async fn a_participant_can_share_change_and_withdraw_a_run_and_a_name() {
+    struct Step {
+        report: Value,
+        /// The fields that the presenter's row has in addition to those of `row_without_run`.
+        shown: Value,
+        /// The codes that the run ids 1 and 2 lead to.
+        stored_runs: [Option<String>; 2],
+    }
+
     let server = TestServer::open().await;
     let state = server.participant_view().await;
     server.report_pass(1, "a/b", json!({ "faults": 3 })).await;
     server.report_pass(2, "a/b", json!({ "faults": 0 })).await;
     let summary = "At 1000 ms, crash A.";
     let steps = [
-        (json!({ "name": "Ada" }), json!({}), [None, None]),
-        (json!({ "run": run_code(1) }), json!({ "run": 1, "says": summary }), [Some(run_code(1)), None]),
-        (
-            json!({ "run": run_code(1), "name": "Ada" }),
-            json!({ "run": 1, "says": summary, "name": "Ada" }),
-            [Some(run_code(1)), None],
-        ),
-        (json!({ "run": run_code(2), "name": " " }), json!({ "run": 2, "says": summary }), [None, Some(run_code(2))]),
-        (json!({}), json!({}), [None, None]),
+        // A name is shown only together with a run.
+        Step { report: json!({ "name": "Ada" }), shown: json!({}), stored_runs: [None, None] },
+        Step {
+            report: json!({ "run": run_code(1) }),
+            shown: json!({ "run": 1, SUMMARY: summary }),
+            stored_runs: [Some(run_code(1)), None],
+        },
+        // The same run keeps its id.
+        Step {
+            report: json!({ "run": run_code(1), "name": "Ada" }),
+            shown: json!({ "run": 1, SUMMARY: summary, "name": "Ada" }),
+            stored_runs: [Some(run_code(1)), None],
+        },
+        // A new run replaces the old one, and a blank name counts as none.
+        Step {
+            report: json!({ "run": run_code(2), "name": " " }),
+            shown: json!({ "run": 2, SUMMARY: summary }),
+            stored_runs: [None, Some(run_code(2))],
+        },
+        Step { report: json!({}), shown: json!({}), stored_runs: [None, None] },
     ];
-    for (sent, mut row, codes) in steps {
-        row["plate"] = json!("a/b");
-        row["faults"] = json!(1);
+    let other_seats_row = row_without_run("a/b", 0);
+    for Step { report, shown, stored_runs } in steps {
+        let mut row = row_without_run("a/b", 1);
+        for (field, value) in shown.as_object().unwrap() {
+            row[field] = value.clone();
+        }
+        // Each report is sent twice, because a retry must change nothing.
         for _ in 0..2 {
-            assert_eq!(server.report_pass(1, "a/b", sent.clone()).await, 204);
-            assert_eq!(server.presenter_view().await["done"], json!([row, { "plate": "a/b", "faults": 0 }]));
-            assert_eq!([server.fetch_run_code(1).await, server.fetch_run_code(2).await], codes);
+            assert_eq!(server.report_pass(1, "a/b", report.clone()).await, 204);
+            assert_eq!(server.passed_challenges().await, json!([row, other_seats_row]));
+            assert_eq!([server.fetch_run_code(1).await, server.fetch_run_code(2).await], stored_runs);
         }
     }
     assert_eq!(server.participant_view().await, state, "participants don't see passed challenges");
@@ -61,7 +99,7 @@ async fn an_invalid_report_is_not_counted() {
     {
         assert_eq!(server.report_pass(1, "a/b", fields).await, 400);
     }
-    assert_eq!(server.presenter_view().await["done"], json!([]));
+    assert_eq!(server.passed_challenges().await, json!([]));
     assert_eq!(server.report_pass(1, &"a".repeat(128), json!({ "faults": 1000 })).await, 204);
 }
 
@@ -71,7 +109,7 @@ async fn a_name_is_sanitized_and_limited_to_24_characters() {
     let longest = "ж".repeat(24);
     for (sent, shown) in [(&*longest, &*longest), ("\u{202e}A\nd\u{2066}a\0\u{200f} ", "Ada"), ("<b>&", "<b>&")] {
         assert_eq!(server.report_pass(1, "a/b", json!({ "run": run_code(1), "name": sent })).await, 204);
-        assert_eq!(server.presenter_view().await["done"][0]["name"], shown);
+        assert_eq!(server.passed_challenges().await[0]["name"], shown);
     }
     assert_eq!(server.report_pass(1, "a/b", json!({ "run": run_code(1), "name": longest + "ж" })).await, 400);
 }
@@ -81,7 +119,7 @@ async fn a_summary_lists_the_readers_actions() {
     let server = TestServer::open().await;
     let summary = async |scenario: &Scenario| {
         assert_eq!(server.report_pass(1, "a/b", json!({ "run": encode(scenario) })).await, 204);
-        server.presenter_view().await["done"][0]["says"].as_str().unwrap().to_owned()
+        server.passed_challenges().await[0][SUMMARY].as_str().unwrap().to_owned()
     };
     let actions = [crash(0), Action::Restart(ProcessId(0).into()), Action::HealAll, crash(1), crash(0)];
     let cases = [
@@ -106,14 +144,15 @@ async fn a_summary_lists_the_readers_actions() {
 async fn the_room_keeps_the_latest_100_runs() {
     let server = TestServer::open().await;
     let shared = json!({ "run": run_code(1), "name": "Ada" });
-    for number in 1..=100 {
-        server.report_pass(number, "a/b", shared.clone()).await;
+    for seat in 1..=100 {
+        server.report_pass(seat, "a/b", shared.clone()).await;
     }
     assert!(server.fetch_run_code(1).await.is_some());
     server.report_pass(101, "a/b", shared).await;
     assert!(server.fetch_run_code(1).await.is_none() && server.fetch_run_code(2).await.is_some());
-    let done = server.presenter_view().await["done"].clone();
-    assert_eq!((&done[0], &done[100]["run"]), (&json!({ "plate": "a/b", "faults": 1 }), &json!(101)));
+    let rows = server.passed_challenges().await;
+    assert_eq!(rows[0], row_without_run("a/b", 1), "the challenge still counts as passed");
+    assert_eq!(rows[100]["run"], 101);
 }
 
 #[tokio::test]
@@ -121,14 +160,15 @@ async fn a_seat_is_limited_to_64_challenges_and_evicts_only_its_own_runs() {
     let server = TestServer::open().await;
     let shared = json!({ "run": run_code(1) });
     server.report_pass(1, "a/b", shared.clone()).await;
-    for number in 1..=65 {
+    for challenge in 1..=65 {
         assert_eq!(
-            server.report_pass(2, &format!("a/{number}"), shared.clone()).await,
-            if number <= 64 { 204 } else { 422 }
+            server.report_pass(2, &format!("a/{challenge}"), shared.clone()).await,
+            if challenge <= 64 { 204 } else { 422 }
         );
     }
     assert_eq!(server.report_pass(2, "a/64", shared).await, 204);
-    let view = server.presenter_view().await;
-    let kept: Vec<_> = view["done"].as_array().unwrap().iter().filter_map(|row| row["run"].as_u64()).collect();
-    assert_eq!(kept, [1].into_iter().chain(56..=65).collect::<Vec<_>>());
+    let rows = server.passed_challenges().await;
+    let run_ids: Vec<_> = rows.as_array().unwrap().iter().filter_map(|row| row["run"].as_u64()).collect();
+    // Seat 1 keeps run 1. Seat 2 shared runs 2 to 65, and keeps its latest ten.
+    assert_eq!(run_ids, [1, 56, 57, 58, 59, 60, 61, 62, 63, 64, 65]);
 }

@@ -31,7 +31,9 @@ const LOCAL: Peer = Peer { address: IpAddr::V4(std::net::Ipv4Addr::LOCALHOST), i
 
 /// Returns a remote peer. Each number gives a different address.
 fn phone(number: u32) -> Peer {
-    Peer::new([10, 0, (number >> 8) as u8, number as u8].into(), [10, 9, 9, 9].into())
+    let [_, _, high, low] = number.to_be_bytes();
+    let server_address = [10, 9, 9, 9].into();
+    Peer::new([10, 0, high, low].into(), server_address)
 }
 
 fn seat_id(number: u32) -> String {
@@ -159,8 +161,8 @@ impl TestServer {
     }
 
     /// Requests a seat as a follower, and returns whether it was granted.
-    async fn take_seat(&self, from: Peer, number: u32) -> bool {
-        let state = self.get(from, &format!("seat={}&follows=1", seat_id(number))).await.json;
+    async fn take_seat(&self, from: Peer, seat: u32) -> bool {
+        let state = self.get(from, &format!("seat={}&follows=1", seat_id(seat))).await.json;
         assert!(state["room"].is_string(), "{state}");
         state.get("unseated").is_none()
     }
@@ -180,8 +182,8 @@ impl TestServer {
     }
 
     /// Answers the question of [`TestServer::with_question`], and returns the status.
-    async fn answer(&self, from: Peer, number: u32, letters: &str) -> u16 {
-        self.post(from, json!({ "seat": seat_id(number), "ask": "q", "round": 1, "answers": letters })).await
+    async fn answer(&self, from: Peer, seat: u32, letters: &str) -> u16 {
+        self.post(from, json!({ "seat": seat_id(seat), "ask": "q", "round": 1, "answers": letters })).await
     }
 
     async fn advance_ms(&self, ms: u64) {
