@@ -158,8 +158,8 @@ impl<Op> Action<Op> {
         }
     }
 
-    /// Replaces each target by `map`, and a request's operation by `map_op`. Returns `None` if either does, except that
-    /// a partition only loses that member as long as two sides remain.
+    /// Maps each target with `map`, and a request's operation with `map_op`. Returns `None` if either returns `None`.
+    /// A partition is the exception: it drops such a target, and survives as long as two sides remain.
     pub fn map_targets(
         mut self,
         map: impl Fn(&Target) -> Option<Target>,

@@ -38,10 +38,7 @@ impl EventSet {
 
     /// Iterates in trace order.
     pub fn iter(&self) -> impl Iterator<Item = EventId> {
-        let words = (0_u32..).zip(&self.bits.words);
-        words.flat_map(|(word_index, &word)| {
-            (0..64).filter(move |bit| word >> bit & 1 == 1).map(move |bit| EventId(word_index * 64 + bit))
-        })
+        self.bits.iter().map(EventId)
     }
 }
 
@@ -78,7 +75,7 @@ impl<P: Protocol> Trace<P> {
     }
 }
 
-/// The processes and messages that a scan has reached. Every further event of theirs is related too.
+/// The processes and messages that a scan has reached. The scan includes all their remaining events.
 #[derive(Default)]
 struct Reached {
     processes: BitSet,
@@ -147,14 +144,25 @@ struct BitSet {
 
 impl BitSet {
     fn contains(&self, number: u32) -> bool {
-        self.words.get(number as usize / 64).is_some_and(|word| word >> (number % 64) & 1 == 1)
+        let (word_index, mask) = Self::locate(number);
+        self.words.get(word_index).is_some_and(|word| word & mask != 0)
     }
 
     fn insert(&mut self, number: u32) {
-        let word_index = number as usize / 64;
+        let (word_index, mask) = Self::locate(number);
         if word_index >= self.words.len() {
             self.words.resize(word_index + 1, 0);
         }
-        self.words[word_index] |= 1 << (number % 64);
+        self.words[word_index] |= mask;
+    }
+
+    fn iter(&self) -> impl Iterator<Item = u32> {
+        let capacity = self.words.len() * u64::BITS as usize;
+        (0..).take(capacity).filter(|&number| self.contains(number))
+    }
+
+    /// Returns the index of the word that holds `number`, and the mask of its bit in that word.
+    fn locate(number: u32) -> (usize, u64) {
+        ((number / u64::BITS) as usize, 1 << (number % u64::BITS))
     }
 }

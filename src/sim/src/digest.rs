@@ -7,13 +7,18 @@
 
 use core::hash::Hasher;
 
+use crate::rng::{GOLDEN_GAMMA, mix};
+
+/// An arbitrary nonzero value, borrowed from FNV's offset basis.
+const INITIAL_STATE: u64 = 0xcbf2_9ce4_8422_2325;
+
 /// A portable [`Hasher`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Digest(u64);
 
 impl Default for Digest {
     fn default() -> Self {
-        Self(0xcbf2_9ce4_8422_2325)
+        Self(INITIAL_STATE)
     }
 }
 
@@ -26,14 +31,15 @@ impl Digest {
 
     /// Mixes one word into the state. From the same state, different words always give different states.
     const fn absorb(&mut self, word: u64) {
-        let product = (self.0 ^ word).wrapping_mul(0x9e37_79b9_7f4a_7c15);
+        let product = (self.0 ^ word).wrapping_mul(GOLDEN_GAMMA);
+        // Multiplication only carries upwards, so fold the high half back into the low one.
         self.0 = product ^ (product >> 32);
     }
 }
 
 impl Hasher for Digest {
     fn finish(&self) -> u64 {
-        crate::rng::mix(self.0)
+        mix(self.0)
     }
 
     fn write(&mut self, bytes: &[u8]) {

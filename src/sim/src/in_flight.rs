@@ -21,6 +21,8 @@ pub struct InFlight<M> {
 
 /// The ring may have about this many slots per live message before its oldest messages become stragglers.
 const SLOTS_PER_MESSAGE: usize = 8;
+/// Additional slots, so that a nearly empty ring makes no stragglers.
+const SPARE_SLOTS: usize = 64;
 
 /// All messages in flight, in sending order.
 ///
@@ -106,13 +108,14 @@ impl<M> InFlightMessages<M> {
         self.stragglers.binary_search_by_key(&id, |flight| flight.id).ok()
     }
 
+    /// Removes the empty slots at the front, and shortens a ring that has become too sparse.
     fn trim(&mut self) {
         while self.ring.front().is_some_and(Option::is_none) {
-            // The slot is empty, so nothing leaks. Dropping it would copy it first.
+            // `forget` saves the copy that dropping would make. The slot is empty, so nothing leaks.
             core::mem::forget(self.ring.pop_front());
             self.first_id += 1;
         }
-        if self.ring.len() > SLOTS_PER_MESSAGE * (self.count as usize + SLOTS_PER_MESSAGE) {
+        if self.ring.len() > SLOTS_PER_MESSAGE * self.count as usize + SPARE_SLOTS {
             self.move_front_to_stragglers();
         }
     }

@@ -146,6 +146,7 @@ impl Links {
             while let Some(&other) = existing.next_if(|&&(other, _)| other < link) {
                 overrides.push(other);
             }
+            // Skip the link's old override, if it has one.
             existing.next_if(|&&(other, _)| other == link);
             overrides.push((link, self.quality_after(link, change)));
         }
@@ -238,7 +239,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn messages_are_counted_for_each_receiver_within_a_moment() {
+    fn messages_are_counted_for_each_receiver_within_an_instant() {
         let mut counter = SendCounter::default();
         let counts =
             [(1, 5), (2, 5), (1, 5), (1, 5), (1, 6), (2, 6)].map(|(to, at)| counter.increment(ProcessId(to), Time(at)));

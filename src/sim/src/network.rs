@@ -91,13 +91,17 @@ impl Latency {
     fn sample(self, bits: u64) -> Span {
         match self {
             Self::Fixed(span) => span,
-            Self::Uniform(min, max) => Span(min.0 + scale(bits, max.0.saturating_sub(min.0).saturating_add(1))),
+            Self::Uniform(min, max) => {
+                let width = max.0.saturating_sub(min.0).saturating_add(1);
+                Span(min.0 + scale(bits, width))
+            }
             Self::LongTail { usual, most } => {
                 // Each trailing pair of zero bits has a probability of 1/4 and doubles the range. The high bits then
-                // select a value within it.
-                let doublings = (bits | 1 << 63).trailing_zeros() / 2;
+                // select a value within that range.
+                let doublings = bits.trailing_zeros().min(u64::BITS - 1) / 2;
                 let start = Span(u64::try_from(u128::from(usual.0) << doublings).unwrap_or(u64::MAX));
-                (start + Span(scale(bits, start.0.saturating_add(1)))).min(most)
+                let offset = Span(scale(bits, start.0.saturating_add(1)));
+                (start + offset).min(most)
             }
         }
     }
@@ -118,7 +122,7 @@ pub(crate) struct SendKey {
 impl SendKey {
     #[inline]
     fn bits(self, purpose: DrawPurpose) -> u64 {
-        let link = u64::from(self.from.0) * 256 + u64::from(self.to.0);
+        let link = u64::from(u16::from_be_bytes([self.from.0, self.to.0]));
         self.rng.bits(purpose, link, self.at, self.send_index)
     }
 

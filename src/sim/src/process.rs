@@ -151,7 +151,7 @@ impl<'a, P: Process> Context<'a, P> {
         self.effects.push(Effect::Fsync);
     }
 
-    /// Calls [`Self::fsync`] if this step has written anything since its last one.
+    /// Calls [`Self::fsync`] if this step has written anything since its last fsync.
     pub fn fsync_if_written(&mut self) {
         let latest = self.effects.iter().rfind(|effect| matches!(effect, Effect::Write(_) | Effect::Fsync));
         if matches!(latest, Some(Effect::Write(_))) {

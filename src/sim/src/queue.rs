@@ -9,8 +9,13 @@ use std::collections::BinaryHeap;
 use crate::id::{MsgId, ProcessId};
 use crate::time::Time;
 
-/// The due time and a unique sequence number, which breaks ties in scheduling order.
-pub(crate) type QueueKey = (Time, u64);
+/// A task's position in the queue.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) struct QueueKey {
+    pub(crate) due: Time,
+    /// Breaks ties in scheduling order. The first task has 1.
+    pub(crate) seq: u64,
+}
 
 #[derive(Clone, Copy, Debug)]
 pub(crate) enum Task {
@@ -35,9 +40,9 @@ struct Entry {
 
 impl Queue {
     /// Returns a new key that sorts after all existing keys for that time.
-    pub(crate) fn next_key(&mut self, at: Time) -> QueueKey {
+    pub(crate) fn next_key(&mut self, due: Time) -> QueueKey {
         self.last_seq += 1;
-        (at, self.last_seq)
+        QueueKey { due, seq: self.last_seq }
     }
 
     #[inline]
@@ -64,7 +69,7 @@ impl Queue {
 impl Ord for Entry {
     fn cmp(&self, other: &Self) -> Ordering {
         // Comparing a single integer avoids a branch that would be mispredicted half of the time.
-        let pack = |(at, seq): QueueKey| u128::from(at.0) << 64 | u128::from(seq);
+        let pack = |key: QueueKey| (u128::from(key.due.0) << u64::BITS) | u128::from(key.seq);
         pack(other.key).cmp(&pack(self.key))
     }
 }

@@ -6,6 +6,9 @@
 
 use crate::time::{Span, Time};
 
+/// 2^64 divided by the golden ratio: an odd number with well-mixed bits, which SplitMix64 uses as its increment.
+pub(crate) const GOLDEN_GAMMA: u64 = 0x9e37_79b9_7f4a_7c15;
+
 /// Separates the random streams. The discriminants are hashed into every draw, so they must never change.
 ///
 /// The subject of a draw is the directed link, unless stated otherwise.
@@ -38,12 +41,13 @@ pub struct KeyedRng {
 
 impl KeyedRng {
     pub const fn new(seed: u64) -> Self {
-        Self { mixed_seed: mix(seed ^ 0x9e37_79b9_7f4a_7c15) }
+        Self { mixed_seed: mix(seed ^ GOLDEN_GAMMA) }
     }
 
     /// Returns 64 random bits. `counter` distinguishes draws that share their purpose, subject and time.
     pub const fn bits(self, purpose: DrawPurpose, subject: u64, at: Time, counter: u32) -> u64 {
-        let mut hash = mix(self.mixed_seed ^ (purpose as u64) ^ ((counter as u64) << 8));
+        let counter_and_purpose = ((counter as u64) << u8::BITS) | purpose as u64;
+        let mut hash = mix(self.mixed_seed ^ counter_and_purpose);
         hash = mix(hash ^ subject);
         mix(hash ^ at.0)
     }
@@ -58,16 +62,19 @@ impl KeyedRng {
 
 /// Maps 64 random bits onto `0..width` (Lemire 2019, without the rejection step).
 pub const fn scale(bits: u64, width: u64) -> u64 {
-    // The same result without a 128-bit multiplication, which is a library call in WASM.
-    if width >> 32 == 0 {
-        return ((bits >> 32) * width + (((bits & 0xffff_ffff) * width) >> 32)) >> 32;
+    // The result is `bits * width / 2^64`. A 128-bit multiplication is a library call in WASM, so multiply the two
+    // halves of `bits` separately if `width` is small enough.
+    if width <= u32::MAX as u64 {
+        let high_product = (bits >> 32) * width;
+        let low_product = (bits & 0xffff_ffff) * width;
+        return (high_product + (low_product >> 32)) >> 32;
     }
     ((bits as u128 * width as u128) >> 64) as u64
 }
 
 /// The finaliser of SplitMix64 (Steele, Lea and Flood 2014), in which every input bit affects every output bit.
 pub(crate) const fn mix(mut z: u64) -> u64 {
-    z = z.wrapping_add(0x9e37_79b9_7f4a_7c15);
+    z = z.wrapping_add(GOLDEN_GAMMA);
     z = (z ^ (z >> 30)).wrapping_mul(0xbf58_476d_1ce4_e5b9);
     z = (z ^ (z >> 27)).wrapping_mul(0x94d0_49bb_1331_11eb);
     z ^ (z >> 31)
@@ -78,10 +85,13 @@ mod tests {
     use super::*;
 
     #[test]
-    fn draws_never_change() {
-        // Published share links depend on these values.
-        let rng = KeyedRng::new(7);
+    fn mix_matches_splitmix64() {
         assert_eq!(mix(0), 0xe220_a839_7b1d_cdaf, "SplitMix64's first output for seed 0");
+    }
+
+    #[test]
+    fn a_draw_depends_on_its_counter_subject_purpose_and_seed() {
+        let rng = KeyedRng::new(7);
         let bits = rng.bits(DrawPurpose::Latency, 1, Time(1_000), 0);
         assert_ne!(bits, rng.bits(DrawPurpose::Latency, 1, Time(1_000), 1));
         assert_ne!(bits, rng.bits(DrawPurpose::Latency, 2, Time(1_000), 0));

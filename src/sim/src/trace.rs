@@ -9,7 +9,7 @@ use crate::id::EventId;
 use crate::process::Protocol;
 use crate::time::Time;
 
-const CHUNK_LEN: usize = 1 << 9;
+const CHUNK_LEN: usize = 512;
 
 /// An append-only list of events, stored in chunks so that branches can share their common past.
 pub struct Trace<P: Protocol> {
@@ -122,17 +122,14 @@ impl<P: Protocol> Trace<P> {
         core::iter::successors(self.get(id), |event| event.cause.and_then(|cause| self.get(cause)))
     }
 
-    /// Whether the event is new. During a replay or an untraced run, it doesn't even need to be constructed.
+    /// Returns `false` during a replay or an untraced run, so that the caller can skip constructing the event.
     pub(crate) fn should_record(&self, id: EventId) -> bool {
         !self.is_outcomes_only && id.0 as usize >= self.len()
     }
 
     pub(crate) fn push(&mut self, event: Event<P>) {
         assert!(event.id.0 as usize == self.len(), "events are recorded in order and once");
-        debug_assert!(
-            self.event_at(self.len().wrapping_sub(1)).is_none_or(|last| last.at <= event.at),
-            "time never goes back"
-        );
+        debug_assert!(self.iter().next_back().is_none_or(|last| last.at <= event.at), "time never goes back");
         debug_assert!(event.cause.is_none_or(|cause| cause < event.id), "causes come before their effects");
         self.open.push(event);
         if self.open.len() == CHUNK_LEN {

@@ -119,7 +119,8 @@ proptest! {
             run.seek(to);
             assert_matches_fresh_run(seed, &run);
             if let Some(action) = action {
-                let before = snapshot(&run); let branch = run.current_branch();
+                let before = snapshot(&run);
+                let branch = run.current_branch();
                 if run.apply_action(action).is_err() {
                     prop_assert_eq!(before, snapshot(&run));
                     prop_assert_eq!(branch, run.current_branch());

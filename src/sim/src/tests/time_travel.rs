@@ -27,6 +27,7 @@ fn seeking_anywhere_shows_what_a_straight_run_showed() {
     let mut other = timeline(5, &script);
     other.seek(END);
     assert_eq!(digest(&other), full_digest, "one long seek records the same as many short ones");
+    // Each jump is coprime to 200, so it visits every snapshot, in a different order.
     for jump in [1, 199, 77, 131] {
         for step in 0..snapshots.len() {
             let (at, expected) = &snapshots[step * jump % snapshots.len()];
@@ -179,9 +180,9 @@ fn stepping_visits_every_moment_of_the_run_in_both_directions() {
 #[test]
 fn branches_can_be_named_and_deleted_except_the_original_and_the_current_one() {
     let mut run = finished_run(5, &[]);
-    for at in [300, 600, 900] {
+    for (at, id) in [(300, 0), (600, 1), (900, 2)] {
         run.seek(ms(at));
-        run.apply_action(Action::Crash(node(u8::try_from(at / 300 - 1).unwrap()))).unwrap();
+        run.apply_action(Action::Crash(node(id))).unwrap();
         run.seek(END);
     }
     assert_eq!(run.branches().collect::<Vec<_>>(), [(0, Time::ZERO), (0, ms(300)), (1, ms(600)), (2, ms(900))]);

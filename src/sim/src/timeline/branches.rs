@@ -74,9 +74,13 @@ impl<P: Protocol> Timeline<P> {
                 other.parent = parent;
                 other.forked_at = other.forked_at.min(forked_at);
             }
-            other.parent -= usize::from(other.parent > branch);
+            if other.parent > branch {
+                other.parent -= 1;
+            }
         }
-        self.current -= usize::from(self.current > branch);
+        if self.current > branch {
+            self.current -= 1;
+        }
         self.checkpoints.remove_branch(branch);
         Ok(())
     }

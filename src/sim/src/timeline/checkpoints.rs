@@ -11,8 +11,8 @@ pub const CHECKPOINT_BYTES_MAX: usize = 32 << 20;
 /// The minimum number of events between checkpoints. Replaying that many takes well under a millisecond.
 pub const CHECKPOINT_INTERVAL_MIN: u32 = 2_048;
 
-/// A large world waits one event per this many bytes before its next checkpoint. That keeps cloning a small part of the
-/// running time, and a replay within about ten times the cost of a clone.
+/// The interval between checkpoints is at least the world's size divided by this. That keeps cloning a small part of
+/// the running time, and a replay within about ten times the cost of a clone.
 const BYTES_PER_EVENT: usize = 32;
 
 /// The checkpoints of all branches, in order of creation.
@@ -40,11 +40,11 @@ impl BranchSet {
     }
 
     const fn contains(self, branch: usize) -> bool {
-        self.0 >> branch & 1 == 1
+        self.intersects(Self::only(branch))
     }
 
     const fn with(self, branch: usize) -> Self {
-        Self(self.0 | 1 << branch)
+        Self(self.0 | Self::only(branch).0)
     }
 
     const fn intersects(self, other: Self) -> bool {
@@ -53,9 +53,10 @@ impl BranchSet {
 
     /// Removes a branch, and shifts higher indexes down by one.
     const fn without(self, branch: usize) -> Self {
-        let before = self.0 & ((1 << branch) - 1);
-        let after = self.0 >> branch >> 1 << branch;
-        Self(before | after)
+        let lower_mask = (1 << branch) - 1;
+        let lower = self.0 & lower_mask;
+        let higher = (self.0 >> 1) & !lower_mask;
+        Self(lower | higher)
     }
 }
 
@@ -156,7 +157,7 @@ impl<P: Protocol> Checkpoints<P> {
     /// towards the past. Never picks the first or the newest.
     fn eviction_candidate(&self) -> Option<usize> {
         let newest = self.entries.last()?.world.event_count();
-        let score = |index: usize| {
+        let spacing_at = |index: usize| {
             let checkpoint = &self.entries[index];
             let events = checkpoint.world.event_count();
             let previous = self.entries[..index]
@@ -164,17 +165,31 @@ impl<P: Protocol> Checkpoints<P> {
                 .rev()
                 .find(|other| other.branches.intersects(checkpoint.branches) && other.world.event_count() <= events);
             let gap = events - previous.map_or(0, |previous| previous.world.event_count());
-            (u64::from(gap), u64::from(newest.abs_diff(events)) + 1)
+            Spacing { gap: u64::from(gap), age: u64::from(newest.abs_diff(events)) + 1 }
         };
-        // Compare the fractions gap / age by cross-multiplying.
-        let is_lower = |(gap, age): (u64, u64), (other_gap, other_age): (u64, u64)| gap * other_age < other_gap * age;
-        let mut lowest: Option<(usize, (u64, u64))> = None;
+        let mut densest: Option<(usize, Spacing)> = None;
         for index in 1..self.entries.len().saturating_sub(1) {
-            let score = score(index);
-            if lowest.is_none_or(|(_, lowest)| is_lower(score, lowest)) {
-                lowest = Some((index, score));
+            let spacing = spacing_at(index);
+            if densest.is_none_or(|(_, other)| spacing.is_denser_than(other)) {
+                densest = Some((index, spacing));
             }
         }
-        lowest.map(|(index, _)| index)
+        densest.map(|(index, _)| index)
+    }
+}
+
+/// A checkpoint's distance from others, in events.
+#[derive(Clone, Copy)]
+struct Spacing {
+    /// The distance from the previous checkpoint.
+    gap: u64,
+    /// The distance from the newest checkpoint, plus one so that it is never zero.
+    age: u64,
+}
+
+impl Spacing {
+    /// Compares the fractions `gap / age` by cross-multiplying.
+    fn is_denser_than(self, other: Self) -> bool {
+        self.gap * other.age < other.gap * self.age
     }
 }

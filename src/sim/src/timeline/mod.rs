@@ -146,13 +146,16 @@ impl<P: Protocol> Timeline<P> {
     }
 
     /// Replays the world just before and just after the step that an event belongs to, without moving the cursor.
-    /// Time alone can't tell them apart from other steps: a process that resumes takes many in one instant.
+    /// The event's time `at` doesn't identify the step, because one instant can have many steps.
     pub fn worlds_around(&self, event: EventId, at: Time) -> [World<P>; 2] {
         let branch = self.branch();
         let earlier = at - Span(1);
         let mut world = World::clone(self.checkpoints.latest_until(self.current, earlier));
         let mut trace = branch.trace.prefix(world.event_count() as usize);
-        while at > earlier && world.run_next(&self.setup, &branch.script, earlier, &mut trace) {}
+        // Replay all earlier instants, and then this one step by step.
+        if at > Time::ZERO {
+            while world.run_next(&self.setup, &branch.script, earlier, &mut trace) {}
+        }
         loop {
             let before = world.clone();
             if !world.run_next(&self.setup, &branch.script, at, &mut trace) || world.event_count() > event.0 {

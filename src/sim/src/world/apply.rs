@@ -158,7 +158,7 @@ impl<P: Protocol> World<P> {
         slot.clock.set_drift(self.now, drift_ppm);
         for timer_index in 0..self.slots[process.index()].timers.len() {
             let slot = &self.slots[process.index()];
-            let pending = slot.timers[timer_index].deadline.filter(|deadline| deadline.key.0 > self.now);
+            let pending = slot.timers[timer_index].deadline.filter(|deadline| deadline.key.due > self.now);
             let Some(deadline) = pending else { continue };
             let key = self.queue.next_key(slot.clock.true_time_of(deadline.local_time).max(self.now));
             self.arm_timer(process, timer_index, Deadline { key, ..deadline });

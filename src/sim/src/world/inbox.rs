@@ -94,7 +94,7 @@ impl<P: Protocol> World<P> {
         slot.inbox_task = None;
         if !slot.is_paused && !slot.inbox.is_empty() {
             let is_congested = self.in_flight.count() >= CONGESTION_THRESHOLD;
-            let ms_per_input = slot.ms_per_input.max(u16::from(is_congested));
+            let ms_per_input = if is_congested { slot.ms_per_input.max(1) } else { slot.ms_per_input };
             let key = self.queue.next_key(self.now + Span(SLOWDOWN_UNIT.0 * u64::from(ms_per_input)));
             slot.inbox_task = Some(key);
             self.queue.push(key, Task::Inbox(process));

@@ -53,7 +53,7 @@ impl<P: Protocol> World<P> {
             Some(ArmedTimer {
                 timer: entry.timer,
                 set_at: deadline.set_at,
-                due: deadline.key.0,
+                due: deadline.key.due,
                 set_by: deadline.set_by,
             })
         })

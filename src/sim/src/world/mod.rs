@@ -62,7 +62,7 @@ pub struct World<P: Protocol> {
     event_count: u32,
     events_this_instant: u32,
     message_count: u32,
-    /// The time of the latest injected duplicate, and the number injected in that instant. They key its random latency.
+    /// The time of the latest injected duplicate, and the number injected in that instant, which keys their latencies.
     last_duplicate_at: Time,
     duplicate_count: u32,
     /// Scratch buffers, which are empty between steps and kept to avoid allocations.
@@ -118,7 +118,7 @@ impl<P: Protocol> World<P> {
     pub(crate) fn next_due(&mut self, script: &[Scheduled<OpOf<P>>]) -> Option<Time> {
         match self.peek_next(script)? {
             Next::Scripted => Some(script[self.script_position].at),
-            Next::Queued((at, _), _) => Some(at),
+            Next::Queued(key, _) => Some(key.due),
         }
     }
 
@@ -133,7 +133,7 @@ impl<P: Protocol> World<P> {
         let Some(next) = self.peek_next(script) else { return false };
         let at = match next {
             Next::Scripted => script[self.script_position].at,
-            Next::Queued((at, _), _) => at,
+            Next::Queued(key, _) => key.due,
         };
         if at > until {
             return false;
@@ -198,8 +198,8 @@ impl<P: Protocol> World<P> {
         }
         let queued = self.peek_queue();
         let action_key = script.get(self.script_position).map(|scheduled| match scheduled.by {
-            Initiator::Lesson => (scheduled.at, 0),
-            Initiator::Reader => (scheduled.at, u64::MAX),
+            Initiator::Lesson => QueueKey { due: scheduled.at, seq: u64::MIN },
+            Initiator::Reader => QueueKey { due: scheduled.at, seq: u64::MAX },
         });
         match (action_key, queued) {
             (Some(action_key), Some((key, task))) if key < action_key => Some(Next::Queued(key, task)),
@@ -213,7 +213,7 @@ impl<P: Protocol> World<P> {
         loop {
             let (key, task) = self.queue.peek()?;
             let is_live = match task {
-                Task::Arrival(id) => self.in_flight.get(id).is_some_and(|flight| flight.due == key.0),
+                Task::Arrival(id) => self.in_flight.get(id).is_some_and(|flight| flight.due == key.due),
                 Task::Inbox(process) => self.slots[process.index()].inbox_task == Some(key),
                 Task::Timer(process, timer_index) => self.is_timer_due(process, timer_index, key),
             };

@@ -132,7 +132,7 @@ struct Envelope {
     kind: &'static str,
 }
 
-/// The rules for faults. It isn't generic, so they are compiled once for all protocols.
+/// Validates faults. This type isn't generic, so its code is compiled once for all protocols.
 struct Resolver<'a> {
     links: &'a Links,
     find: &'a dyn Fn(&Target) -> Result<ProcessId, ActionError>,
@@ -235,7 +235,7 @@ impl Resolver<'_> {
         let is_match = |a, b| from.is_none_or(|from| from == a) && to.is_none_or(|to| to == b);
         let pairs = self.ids().flat_map(|a| self.ids().map(move |b| (a, b)));
         let selected =
-            pairs.filter(|&(a, b)| self.links.exists(a, b) && (is_match(a, b) || both_ways && is_match(b, a)));
+            pairs.filter(|&(a, b)| self.links.exists(a, b) && (is_match(a, b) || (both_ways && is_match(b, a))));
         let links: Vec<DirectedLink> = selected.collect();
         if links.is_empty() {
             return Err(ActionError::NothingToShape);
@@ -310,7 +310,7 @@ impl Resolver<'_> {
             return Err(ActionError::TooFewSides);
         }
         let is_separated = |a: ProcessId, b: ProcessId| match (side_of[a.index()], side_of[b.index()]) {
-            (Some(a), Some(b)) => a < b || both_ways && a > b,
+            (Some(a), Some(b)) => a < b || (both_ways && a > b),
             _ => false,
         };
         let is_working = |a, b| self.links.exists(a, b) && self.links.cut_by(a, b).is_none();

@@ -99,7 +99,7 @@ impl<P: Protocol> World<P> {
     fn set_timer(&mut self, process: ProcessId, timer: TimerOf<P>, after: Span, set_by: EventId) {
         let slot = &mut self.slots[process.index()];
         let local_time = slot.clock.read(self.now) + after;
-        // A slow clock keeps each reading for more than 1 µs, so it may have reached this one already.
+        // A slow clock can keep a reading for more than 1 µs, so `local_time` may have been reached in the past.
         let key = self.queue.next_key(slot.clock.true_time_of(local_time).max(self.now));
         let timer_index = slot.find_timer(timer).unwrap_or_else(|| {
             slot.timers.push(TimerSlot { timer, deadline: None, task_key: None });
