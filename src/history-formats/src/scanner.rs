@@ -66,7 +66,10 @@ impl<'t> Scanner<'t> {
                     self.skip(1);
                     discard_count = discard_count.saturating_add(1);
                 }
-                [b'#' | b'/' | 0xEF | 0xC2] if self.is_partial => return Err(ScanError::Incomplete),
+                // The buffer may end partway through one of the sequences above.
+                [b'#' | b'/' | b'`' | 0xEF | 0xC2] | [b'`', b'`'] | [0xEF, 0xBB] if self.is_partial => {
+                    return Err(ScanError::Incomplete);
+                }
                 [] if discard_count > 0 => return Err(ScanError::Incomplete),
                 [] => return Ok(()),
                 _ if discard_count > 0 => {
@@ -275,4 +278,19 @@ fn is_whitespace(byte: u8) -> bool {
 
 fn ends_word(byte: u8) -> bool {
     is_whitespace(byte) || matches!(byte, b'{' | b'}' | b'[' | b']' | b'(' | b')' | b'"' | b';')
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_skipped_sequence_that_is_cut_off_needs_more_input() {
+        for sequence in ["\u{feff}", "\u{a0}", "```", "//", "#_"] {
+            for length in 1..sequence.len() {
+                let mut scanner = Scanner::partial(&sequence.as_bytes()[..length]);
+                assert_eq!(scanner.skip_whitespace(), Err(ScanError::Incomplete), "{length} bytes of {sequence:?}");
+            }
+        }
+    }
 }
