@@ -1,10 +1,16 @@
 //! Detects a file's compression and encoding, and converts it to a stream of UTF-8.
 
 use std::io::{self, Cursor, Read};
+use std::ops::Range;
 
 use flate2::read::MultiGzDecoder;
 
 use crate::ReadError;
+
+const GZIP_MAGIC: &[u8] = b"\x1F\x8B";
+
+/// The UTF-16 code units that start a surrogate pair.
+pub(crate) const HIGH_SURROGATES: Range<u16> = 0xD800..0xDC00;
 
 /// The magic numbers of unsupported file types, each with its error message.
 const UNSUPPORTED_FILES: [(&[u8], &str); 6] = [
@@ -24,7 +30,7 @@ type Input<'i> = Box<dyn Read + 'i>;
 /// Fails if the first bytes can't be read, or identify an unsupported file type.
 pub fn decode<'i>(input: impl Read + 'i) -> Result<Input<'i>, ReadError> {
     let (head, input) = peek(Box::new(input))?;
-    if !head.starts_with(b"\x1F\x8B") {
+    if !head.starts_with(GZIP_MAGIC) {
         return transcode(&head, input);
     }
     let (head, input) = peek(Box::new(MultiGzDecoder::new(input)))?;
@@ -45,6 +51,7 @@ fn transcode<'i>(head: &[u8], input: Input<'i>) -> Result<Input<'i>, ReadError> 
     let (decode_unit, has_bom): (fn([u8; 2]) -> u16, _) = match head {
         [0xFF, 0xFE, ..] => (u16::from_le_bytes, true),
         [0xFE, 0xFF, ..] => (u16::from_be_bytes, true),
+        // Without a byte order mark, ASCII text in UTF-16 has a zero in every other byte.
         [_, 0, _, 0] => (u16::from_le_bytes, false),
         [0, _, 0, _] => (u16::from_be_bytes, false),
         _ => return Ok(input),
@@ -72,12 +79,17 @@ impl Read for Utf16Reader<'_> {
         if bytes_read > 0 || buffer.is_empty() {
             return Ok(bytes_read);
         }
-        let has_more = self.input.by_ref().take(CHUNK_BYTES).read_to_end(&mut self.undecoded)? as u64 == CHUNK_BYTES;
+        let chunk_len = self.input.by_ref().take(CHUNK_BYTES).read_to_end(&mut self.undecoded)?;
+        let has_more = chunk_len as u64 == CHUNK_BYTES;
         let (pairs, odd_byte) = self.undecoded.as_chunks();
         let mut units: Vec<u16> = pairs.iter().copied().map(self.decode_unit).collect();
-        units.extend(odd_byte.first().map(|_| 0xFFFD));
-        let ends_in_high_surrogate = units.pop_if(|last| has_more && (0xD800..0xDC00).contains(last)).is_some();
-        self.undecoded.drain(..self.undecoded.len() - if ends_in_high_surrogate { 2 } else { 0 });
+        if !odd_byte.is_empty() {
+            units.push(char::REPLACEMENT_CHARACTER as u16);
+        }
+        // If the chunk splits a surrogate pair, keep the first half for the next read.
+        let ends_in_high_surrogate = units.pop_if(|last| has_more && HIGH_SURROGATES.contains(last)).is_some();
+        let kept_bytes = if ends_in_high_surrogate { size_of::<u16>() } else { 0 };
+        self.undecoded.drain(..self.undecoded.len() - kept_bytes);
         let bom_len = usize::from(std::mem::take(&mut self.has_bom));
         self.decoded = Cursor::new(String::from_utf16_lossy(&units[bom_len..]));
         self.decoded.read(buffer)

@@ -116,17 +116,18 @@ pub(crate) fn is_transaction_function(word: &[u8]) -> bool {
 
 /// Whether a value is a list of micro-operations: `[[:append 5 1] [:r 5 nil]]`.
 fn lists_operations(value: &[u8]) -> bool {
+    // Avoid parsing a value that doesn't start with `[[`.
     if value.iter().filter(|byte| !byte.is_ascii_whitespace()).take(2).any(|&byte| byte != b'[') {
         return false;
     }
-    let is_micro_op = |part: &Datum| match part {
-        Datum::List(part) => match &part[..] {
+    let is_micro_op = |element: &Datum| match element {
+        Datum::List(parts) => match &parts[..] {
             [Datum::Text(word), _, _] => matches!(word.as_str(), "r" | "w" | "append" | "read" | "write"),
             _ => false,
         },
         _ => false,
     };
-    matches!(parse_datum(value), Ok(Datum::List(parts)) if !parts.is_empty() && parts.iter().all(is_micro_op))
+    matches!(parse_datum(value), Ok(Datum::List(list)) if !list.is_empty() && list.iter().all(is_micro_op))
 }
 
 /// Parses the value strictly where the checker needs it. Elsewhere, as with `fail` and `info`, it can be anything.

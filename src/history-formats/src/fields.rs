@@ -79,13 +79,14 @@ impl<'t> Fields<'t> {
 /// Whether the names differ by one insertion, deletion, substitution or transposition.
 fn is_typo_of(name: &[u8], intended: &str) -> bool {
     let intended = intended.as_bytes();
-    let is_same_letter = |(a, b): &(&u8, &u8)| a.eq_ignore_ascii_case(b);
-    let prefix_len = name.iter().zip(intended).take_while(is_same_letter).count();
+    let is_same_char = |(a, b): &(&u8, &u8)| a.eq_ignore_ascii_case(b);
+    // Strip the common prefix and suffix, and compare the remainders.
+    let prefix_len = name.iter().zip(intended).take_while(is_same_char).count();
     let (name, intended) = (&name[prefix_len..], &intended[prefix_len..]);
-    let suffix_len = name.iter().rev().zip(intended.iter().rev()).take_while(is_same_letter).count();
+    let suffix_len = name.iter().rev().zip(intended.iter().rev()).take_while(is_same_char).count();
     match (&name[..name.len() - suffix_len], &intended[..intended.len() - suffix_len]) {
         ([_], [] | [_]) | ([], [_]) => true,
-        ([a, b], [c, d]) => is_same_letter(&(a, d)) && is_same_letter(&(b, c)),
+        ([a, b], [c, d]) => is_same_char(&(a, d)) && is_same_char(&(b, c)),
         _ => false,
     }
 }

@@ -2,6 +2,7 @@
 
 use check::history::Datum;
 
+use crate::encoding::HIGH_SURROGATES;
 use crate::scanner::{ScanError, Scanner};
 
 /// The maximum nesting of lists in a key or a value.
@@ -85,10 +86,10 @@ fn parse_atom(word: &str) -> Result<Datum, String> {
         }
     }
     let digits = word.trim_start_matches(['+', '-']);
-    if !digits.starts_with(|first: char| first.is_ascii_digit() || first == '.' || first == '#')
-        && digits != "Infinity"
-        && digits != "NaN"
-    {
+    // EDN writes infinity as `##Inf`.
+    let looks_numeric = digits.starts_with(|first: char| matches!(first, '0'..='9' | '.' | '#'))
+        || matches!(digits, "Infinity" | "NaN");
+    if !looks_numeric {
         return Ok(Datum::Text(word.to_owned()));
     }
     // Clojure marks big integers with `N`, and exact decimals with `M`.
@@ -144,12 +145,11 @@ fn parse_string(quoted: &[u8]) -> Result<String, String> {
 /// Consumes the digits after `\u`, and a second escape if they start a surrogate pair.
 fn parse_unicode_escape(rest: &mut &str) -> Option<char> {
     let first = parse_code_unit(rest)?;
-    let second = match first {
-        0xD800..0xDC00 => {
-            *rest = rest.strip_prefix("\\u")?;
-            Some(parse_code_unit(rest)?)
-        }
-        _ => None,
+    let second = if HIGH_SURROGATES.contains(&first) {
+        *rest = rest.strip_prefix("\\u")?;
+        Some(parse_code_unit(rest)?)
+    } else {
+        None
     };
     char::decode_utf16([first].into_iter().chain(second)).next()?.ok()
 }

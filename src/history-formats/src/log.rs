@@ -20,9 +20,7 @@ pub(crate) enum LogStyle {
 pub(crate) fn normalize_spaces(line: &[u8]) -> Cow<'_, [u8]> {
     const NO_BREAK_SPACE: &str = "\u{a0}";
     match std::str::from_utf8(line) {
-        Ok(text) if line.contains(&NO_BREAK_SPACE.as_bytes()[0]) => {
-            text.replace(NO_BREAK_SPACE, " ").into_bytes().into()
-        }
+        Ok(text) if text.contains(NO_BREAK_SPACE) => text.replace(NO_BREAK_SPACE, " ").into_bytes().into(),
         _ => line.into(),
     }
 }

@@ -12,6 +12,13 @@ use crate::log::{self, LogStyle};
 use crate::pairs::PairMode;
 use crate::scanner::{ScanError, Scanner};
 
+/// The amount of input that is buffered before its format is detected.
+const DETECTION_BYTES: usize = 64;
+/// The amount of unexpected input that an error message quotes.
+const QUOTED_BYTES_MAX: usize = 20;
+/// The prefix of the logger names in a Jepsen log.
+const JEPSEN_PREFIX: &[u8] = b"jepsen.";
+
 /// The user's choices about how to interpret values.
 #[derive(Clone, Copy, Debug, Default)]
 pub struct ReadOptions {
@@ -44,7 +51,7 @@ pub fn read(input: impl Read, options: ReadOptions) -> Result<RecordedEvents, Re
         // An empty history satisfies every model, so accepting it would hide whatever went wrong.
         return Err(ReadError(match reader.first_non_event {
             Some((line, names)) => format!(
-                "has no events: the object in line {line} has {names}, but no `process`, `type` or `f`; {EXAMPLE_HINT}"
+                "has no events: the object on line {line} has {names}, but no `process`, `type` or `f`; {EXAMPLE_HINT}"
             ),
             None if reader.is_jepsen_log => {
                 "has no events: this run of Jepsen recorded no operation; its log may say why".to_owned()
@@ -79,7 +86,7 @@ impl<R: Read> Reader<R> {
             match skipped {
                 Err(_) if self.buffer.is_at_eof => return Ok(false),
                 Err(ScanError::Incomplete) => self.buffer.fill()?,
-                Ok(()) if rest.len() < 64 && !self.buffer.is_at_eof => self.buffer.fill()?,
+                Ok(()) if rest.len() < DETECTION_BYTES && !self.buffer.is_at_eof => self.buffer.fill()?,
                 Err(ScanError::Invalid(_)) => return Ok(false),
                 Ok(()) => {
                     let next_nonblank = |from: usize| rest[from..].iter().find(|byte| !byte.is_ascii_whitespace());
@@ -115,7 +122,7 @@ impl<R: Read> Reader<R> {
                 style = Some(line_style);
                 self.collector.push(line, &fields)?;
             } else if self.collector.is_empty() {
-                self.is_jepsen_log |= rest[..length].windows(7).any(|word| word == b"jepsen.");
+                self.is_jepsen_log |= rest[..length].windows(JEPSEN_PREFIX.len()).any(|window| window == JEPSEN_PREFIX);
             }
             self.buffer.skip(length);
         }
@@ -156,12 +163,13 @@ impl<R: Read> Reader<R> {
             // Ignore the wrapping object's remaining fields.
             Some(b']' | b')') if self.is_list_in_object => return Ok(false),
             Some(b']' | b')') if self.open_list_line.take().is_some() => 1,
+            // Skip a tag, such as `#jepsen.history.Op`.
             Some(b'#') if !scanner.rest().starts_with(b"#{") => {
                 scanner.skip(1);
                 scanner.next_word().map_err(|error| self.to_interruption(error))?.len() + 1
             }
             Some(_) => {
-                let start = String::from_utf8_lossy(&scanner.rest()[..scanner.rest().len().min(20)]);
+                let start = String::from_utf8_lossy(&scanner.rest()[..scanner.rest().len().min(QUOTED_BYTES_MAX)]);
                 let found = start.lines().next().unwrap_or_default();
                 return Err(self.error_here(&format!("is not an event: found `{found}`; {EXAMPLE_HINT}")));
             }

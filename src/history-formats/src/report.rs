@@ -58,13 +58,13 @@ pub fn select_listed_ops(history: &History, witness: &Witness, diagnosis: &Diagn
     if shown.len() > LISTED_MAX {
         shown.retain(|&op| history.ops()[op as usize].response().is_some());
     }
-    let pending_count = witness.counterexample.len() - shown.len();
-    let earlier_count = shown.len().saturating_sub(LISTED_MAX);
-    shown.drain(..earlier_count);
+    let omitted_pending_count = witness.counterexample.len() - shown.len();
+    let omitted_earlier_count = shown.len().saturating_sub(LISTED_MAX);
+    shown.drain(..omitted_earlier_count);
     shown.extend(&diagnosis.ops);
     shown.sort_unstable();
     shown.dedup();
-    ListedOps { shown, omitted_pending_count: pending_count, omitted_earlier_count: earlier_count }
+    ListedOps { shown, omitted_pending_count, omitted_earlier_count }
 }
 
 /// For example, `3 operations by 2 processes on 1 key`.
@@ -73,7 +73,7 @@ pub fn describe_size(history: &History) -> String {
         "{} by {} on {}",
         pluralize(history.ops().len() as u64, "operation", "operations"),
         pluralize(history.processes().len() as u64, "process", "processes"),
-        pluralize(history.key_count() as usize as u64, "key", "keys"),
+        pluralize(history.key_count().into(), "key", "keys"),
     )
 }
 
@@ -94,7 +94,7 @@ pub fn describe_verdict(level: Level, verdict: &Verdict) -> String {
     }
 }
 
-/// Names the strongest models that the history satisfies.
+/// Names the strongest levels that the history satisfies.
 pub fn describe_strongest(report: &Report) -> String {
     let names: Vec<&str> = report.strongest().into_iter().map(Level::adjective).collect();
     if names.is_empty() {

@@ -54,12 +54,12 @@ impl fmt::Display for RecordErrorKind {
         match self {
             Self::OverlappingInvocation { process, invocation_line } => write!(
                 f,
-                "{process} invokes an operation before the one in line {invocation_line} has completed; \
+                "{process} invokes an operation before the one on line {invocation_line} has completed; \
                  complete that one first, or give each concurrent client its own process"
             ),
             Self::InvocationAfterInfo { process, invocation_line } => write!(
                 f,
-                "{process} invokes another operation, but the one in line {invocation_line} ended as `info` and stays \
+                "{process} invokes another operation, but the one on line {invocation_line} ended as `info` and stays \
                  pending forever; let the client continue as a new process"
             ),
             Self::CompletionWithoutInvocation { process } => {
@@ -70,7 +70,7 @@ impl fmt::Display for RecordErrorKind {
             }
             Self::MismatchedCompletion { process, invocation_line } => write!(
                 f,
-                "{process} completes a different operation from the one it invoked in line {invocation_line}; \
+                "{process} completes a different operation from the one it invoked on line {invocation_line}; \
                  `f`, `key` and the written value must match"
             ),
             Self::InvalidCasArguments => f.write_str("a `cas` needs the value [expected, new]"),
@@ -78,7 +78,7 @@ impl fmt::Display for RecordErrorKind {
                 "a `cas` must complete with true or [expected, new] if it swapped, and with false if it didn't",
             ),
             Self::MissingValue => f.write_str("a value is needed here: null can't be appended or enqueued"),
-            Self::TooManyEvents => write!(f, "a history can have at most {EVENTS_MAX} events; check it in parts"),
+            Self::TooManyEvents => write!(f, "a history can have at most {EVENTS_MAX} events; record a shorter run"),
         }
     }
 }

@@ -27,6 +27,7 @@ impl Hasher for FastHasher {
         for chunk in bytes.chunks(8) {
             let mut word = [0; 8];
             word[..chunk.len()].copy_from_slice(chunk);
+            // Mix the length into the top byte, so that padding differs from real zeros.
             self.add(u64::from_le_bytes(word) ^ ((chunk.len() as u64) << 56));
         }
     }

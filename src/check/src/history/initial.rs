@@ -1,8 +1,11 @@
 //! The state of a register, lock or queue before the first event.
 //!
-//! It is represented as operations that have already completed, so the search needs no special case for it.
+//! That state is represented as operations that have already completed, so the search needs no special case.
 
 use super::op::{Call, Datum, Response, SearchItem};
+
+/// An invocation and a response.
+const EVENTS_PER_OP: u32 = 2;
 
 /// A synthetic operation that sets up part of a key's initial state.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -14,15 +17,17 @@ pub struct InitialOp {
 }
 
 impl InitialOp {
-    /// Converts the initial operation with this index to an item that completes before the next one is invoked.
+    /// Returns this operation as a completed item. `index` counts the key's initial operations from 0, and determines
+    /// the item's positions, so that those operations run one after another.
     pub(crate) fn to_item(self, index: u32) -> SearchItem {
+        let invoked = EVENTS_PER_OP * index;
         SearchItem {
             op_index: SearchItem::SYNTHETIC,
             process: self.process,
             call: self.call,
             response: Some(Response::Done),
-            invoked: 2 * index,
-            deadline: 2 * index + 1,
+            invoked,
+            deadline: invoked + 1,
         }
     }
 }
@@ -49,7 +54,7 @@ impl KeyContext<'_> {
         if self.initial_ops.is_empty() {
             return items;
         }
-        let offset = u32::try_from(2 * self.initial_ops.len()).unwrap_or(u32::MAX);
+        let offset = u32::try_from(EVENTS_PER_OP as usize * self.initial_ops.len()).unwrap_or(u32::MAX);
         let shift = |item: SearchItem| SearchItem {
             invoked: item.invoked.saturating_add(offset),
             deadline: item.deadline.saturating_add(offset),

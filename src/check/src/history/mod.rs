@@ -3,6 +3,7 @@
 //! The checker sees only invocations and completions. It knows no protocol, server or clock, so the order of the events
 //! is its only notion of time. The README in this folder defines the terms and outlines the steps.
 
+mod bits;
 mod error;
 mod explain;
 mod hash;

@@ -11,6 +11,8 @@ pub(crate) fn check_until_violation(
 ) -> Vec<(usize, Outcome)> {
     use std::sync::atomic::{AtomicUsize, Ordering};
 
+    const THREADS_MAX: u32 = 64;
+
     if thread_count <= 1 || key_count <= 1 {
         return check_sequentially(key_count, check_key);
     }
@@ -32,7 +34,7 @@ pub(crate) fn check_until_violation(
         }
     };
     let mut outcomes: Vec<(usize, Outcome)> = std::thread::scope(|scope| {
-        let workers: Vec<_> = (0..thread_count.min(64)).map(|_| scope.spawn(work)).collect();
+        let workers: Vec<_> = (0..thread_count.min(THREADS_MAX)).map(|_| scope.spawn(work)).collect();
         workers.into_iter().flat_map(|thread| thread.join().expect("the checker does not panic")).collect()
     });
     outcomes.sort_unstable_by_key(|&(key, _)| key);
@@ -46,7 +48,7 @@ pub(crate) fn check_until_violation(
 #[cfg(target_arch = "wasm32")]
 pub(crate) fn check_until_violation(
     key_count: usize,
-    _: u32,
+    _thread_count: u32,
     check_key: impl Fn(usize) -> Outcome,
 ) -> Vec<(usize, Outcome)> {
     check_sequentially(key_count, check_key)

@@ -10,14 +10,14 @@ use super::op::Key;
 use super::record::History;
 use super::weak;
 
-/// The result of checking a history against one consistency model.
+/// The result of checking a history against one consistency level.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Verdict {
     Holds,
     Fails(Box<Witness>),
     /// The search exceeded a limit before it could decide.
     Unknown(ExceededLimit),
-    /// The consistency model is not defined for the operation on this one-based line.
+    /// The level is not defined for the operation on this one-based line.
     Unsupported {
         line: u32,
     },

@@ -18,7 +18,7 @@ pub fn find_violations(history: &History, kind: ModelKind, options: Options, max
     let mut remaining: Vec<(Key, Vec<SearchItem>)> =
         history.ops_by_key().iter().zip(0..).map(|(ops, key)| (Key(key), search_items(history, ops))).collect();
     let mut violations: Vec<(u32, Witness)> = Vec::new();
-    // Take one violation per key in each round, because different keys reveal more than one key does.
+    // Take one violation per key in each round, so that a single key can't fill the report.
     while violations.len() < max_count && !remaining.is_empty() {
         for (key, mut items) in std::mem::take(&mut remaining) {
             if violations.len() < max_count {

@@ -88,6 +88,7 @@ pub(super) fn simplify(history: &History, dependencies: &Dependencies, walk: &[D
 fn shortcut_real_time(history: &History, dependencies: &Dependencies, cycle: &mut Vec<Dependency>) {
     let transaction = |index: usize| &history.transactions[cycle[index].from.transaction];
     let acknowledged_at = |index: &usize| transaction(*index).acknowledged_at.unwrap_or(usize::MAX);
+    // The edge leads from the earliest acknowledgement to the farthest transaction on the cycle that began after it.
     let first = (0..cycle.len()).min_by_key(acknowledged_at).unwrap_or(0);
     let mut others = (1..cycle.len()).rev().map(|offset| (offset, (first + offset) % cycle.len()));
     let Some((skipped, last)) = others.find(|&(_, index)| acknowledged_at(&first) <= transaction(index).began_after)
@@ -105,7 +106,7 @@ pub(super) fn classify(history: &History, cycle: &[Dependency]) -> AnomalyKind {
     let wr_count = count(Conflict::WriteRead);
     let rw_count = count(Conflict::ReadWrite);
     if count(Conflict::RealTime) > 0 {
-        return if (rw_count, cycle.len()) == (1, 2) { AnomalyKind::StaleRead } else { AnomalyKind::RealTimeCycle };
+        return if rw_count == 1 && cycle.len() == 2 { AnomalyKind::StaleRead } else { AnomalyKind::RealTimeCycle };
     }
     let is_rw = |index: usize| cycle[index % cycle.len()].conflict == Conflict::ReadWrite;
     let has_adjacent_rw = (0..cycle.len()).any(|index| is_rw(index) && is_rw(index + 1));

@@ -70,6 +70,8 @@ impl Dependencies {
     fn add_key(&mut self, history: &History, key: usize, reads: &KeyReads, writes: Vec<OpId>, findings: &mut Findings) {
         let is_list = history.keys[key].has_kind(KeyKind::List);
         let writer = |value: usize| history.write_of(value).expect("an observed value has a writer").op_id;
+
+        // Read dependencies: each read follows the write of its version. `None` is the initial version.
         let mut versions: BTreeMap<Option<OpId>, Vec<Observation>> = BTreeMap::new();
         for observation in &reads.observations {
             versions.entry(observation.version.map(writer)).or_default().push(*observation);
@@ -83,12 +85,16 @@ impl Dependencies {
         if reads.is_corrupt {
             return;
         }
+
+        // Write dependencies: the longest read of a list reveals the order of the appends that it contains.
         let ordered: Vec<OpId> =
             reads.longest.iter().flat_map(|&read| history.values_read(read)).map(|&value| writer(value)).collect();
         let unordered = match reads.longest {
             Some(longest) => self.add_appends(longest, &ordered, writes),
             None => writes,
         };
+
+        // Anti-dependencies: each read precedes the writes that are known to follow its version.
         for (&version, observations) in &versions {
             report_lost_updates(observations, findings);
             if version == ordered.last().copied() {
@@ -149,8 +155,9 @@ impl Dependencies {
         let observations = |write: OpId| versions.get(&Some(write)).map_or(&[][..], Vec::as_slice);
         let next = |write: OpId| updates(observations(write)).first().map(|&(_, next)| next);
         let continuations: BTreeSet<OpId> = unordered.iter().filter_map(|&write| next(write)).collect();
-        // A key with fewer than two chains leaves nothing to order.
-        if unordered.len() < continuations.len() + 2 {
+        let chain_count = unordered.len().saturating_sub(continuations.len());
+        // A single chain leaves nothing to order.
+        if chain_count < 2 {
             return;
         }
         for &first in unordered.iter().filter(|write| !continuations.contains(write)) {

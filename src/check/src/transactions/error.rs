@@ -34,12 +34,12 @@ impl fmt::Display for RecordError {
         match &self.kind {
             RecordErrorKind::OverlappingInvocation(invocation_line) => write!(
                 f,
-                "this process begins a transaction before the one in line {invocation_line} has completed; \
+                "this process begins a transaction before the one on line {invocation_line} has completed; \
                  complete that one first, or give each concurrent client its own process"
             ),
             RecordErrorKind::MismatchedCompletion(invocation_line) => write!(
                 f,
-                "this transaction completes with different operations from those it invoked in line {invocation_line}; \
+                "this transaction completes with different operations from those it invoked on line {invocation_line}; \
                  only the results of its reads may differ"
             ),
             RecordErrorKind::MissingOperations => f.write_str(
@@ -47,12 +47,12 @@ impl fmt::Display for RecordError {
             ),
             RecordErrorKind::DuplicateWrite { key, value, first_line } => write!(
                 f,
-                "{value} is written to key {key} here and in line {first_line}, so a read of it can't be traced to its \
+                "{value} is written to key {key} here and on line {first_line}, so a read of it can't be traced to its \
                  writer; give every write to a key a unique value, even when a transaction is retried"
             ),
             RecordErrorKind::MixedKeyKinds { key, first_line } => write!(
                 f,
-                "key {key} is used as a register and as a list, here and in line {first_line}; \
+                "key {key} is used as a register and as a list, here and on line {first_line}; \
                  either write to a key and read single values, or append to it and read lists"
             ),
             RecordErrorKind::InvalidValue(key) => write!(
@@ -72,7 +72,7 @@ pub enum InitialValueError {
     UnknownKey(Datum),
     /// The key or the value is a list.
     List,
-    /// The transaction in this line writes the same value.
+    /// The transaction on this line writes the same value.
     AlsoWritten(u32),
 }
 

@@ -148,6 +148,7 @@ impl Tracer<'_> {
     {
         let key = &self.history.keys[self.history.op(read).key];
         let values = self.history.values_read(read);
+        // The result must end with all of the transaction's appends to a list, or with its last write to a register.
         let visible =
             if key.has_kind(KeyKind::List) { own_writes } else { &own_writes[own_writes.len().saturating_sub(1)..] };
         let mut from_end = values.iter().rev();
@@ -157,7 +158,11 @@ impl Tracer<'_> {
         if values.is_empty() && key.initial.is_some() {
             return Err(ReadAnomaly::MissesInitialValue);
         }
-        Ok((own_writes.is_empty() || key.has_kind(KeyKind::List)).then(|| &values[..values.len() - visible.len()]))
+        let is_overwritten = !own_writes.is_empty() && !key.has_kind(KeyKind::List);
+        if is_overwritten {
+            return Ok(None);
+        }
+        Ok(Some(&values[..values.len() - visible.len()]))
     }
 
     fn compare_with_longest(&mut self, read: OpId) {

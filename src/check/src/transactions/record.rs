@@ -186,6 +186,7 @@ impl Recorder {
             self.require_kind(line, key, kind)?;
             let value = self.intern_value(key, datum.clone())?;
             if let Some(write) = self.history.write_of(value) {
+                // The earlier write may be in this very transaction, which isn't in the history yet.
                 let first_line =
                     self.history.transactions.get(write.op_id.transaction).map_or(line, |writer| writer.line);
                 return Err(RecordErrorKind::DuplicateWrite { key: name.clone(), value: datum.clone(), first_line });

@@ -10,12 +10,15 @@ use super::graph::Graph;
 use super::history::History;
 use super::topological_order::TopologicalOrder;
 
+/// The steps charged for moving a chain: two lookups, a removal and an insertion.
+const STEPS_PER_MOVED_CHAIN: u64 = 4;
+
 pub(super) struct Schedule<'g> {
     graph: &'g Graph<'g>,
     chains: &'g [WriteChain],
     order: TopologicalOrder<EdgeLabel>,
-    /// The key, position and index of every chain, so that the chains of a key are adjacent.
-    sorted: BTreeSet<(usize, usize, usize)>,
+    /// All chains, ordered so that those of one key are adjacent.
+    sorted: BTreeSet<SortedChain>,
     /// For each chain, the position of its first commit as recorded in `sorted`.
     sorted_position: Vec<usize>,
     /// For each node, the chains that it begins, ends or reads.
@@ -24,6 +27,13 @@ pub(super) struct Schedule<'g> {
     unchecked: BTreeSet<(usize, usize)>,
     /// For each chain, its position in the initial order.
     rank: Vec<usize>,
+}
+
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+struct SortedChain {
+    key: usize,
+    position: usize,
+    index: usize,
 }
 
 /// The indices of two chains of one key, the earlier one first.
@@ -59,8 +69,11 @@ impl<'g> Schedule<'g> {
             }
         }
         let sorted_position: Vec<usize> = chains.iter().map(|chain| order.position(chain.first.transaction)).collect();
-        let sorted =
-            chains.iter().enumerate().map(|(index, chain)| (chain.key, sorted_position[index], index)).collect();
+        let sorted = chains
+            .iter()
+            .enumerate()
+            .map(|(index, chain)| SortedChain { key: chain.key, position: sorted_position[index], index })
+            .collect();
         let unchecked = sorted_position.iter().copied().zip(0..).collect();
         Self { graph, chains, order, sorted, rank: sorted_position.clone(), sorted_position, watchers, unchecked }
     }
@@ -88,7 +101,7 @@ impl<'g> Schedule<'g> {
 
     /// Returns the next chain of the same key, if it begins too early.
     fn overlapping_successor(&self, chain: usize) -> Option<usize> {
-        self.neighbours(chain).1.filter(|&next| {
+        self.successor(chain).filter(|&next| {
             let mut edges =
                 self.implied_dependencies((chain, next)).map(|dependency| self.graph.endpoints(&dependency));
             edges.any(|(from, to)| self.order.position(from) > self.order.position(to))
@@ -137,26 +150,34 @@ impl<'g> Schedule<'g> {
         let moved = std::mem::take(&mut self.order.moved);
         let affected: BTreeSet<usize> = moved.into_iter().flat_map(|node| &self.watchers[node]).copied().collect();
         for chain in affected {
-            self.order.steps += 4;
-            let WriteChain { key, first, .. } = self.chains[chain];
-            let old_neighbour = self.neighbours(chain).0;
-            self.sorted.remove(&(key, self.sorted_position[chain], chain));
+            self.order.steps += STEPS_PER_MOVED_CHAIN;
+            let first = self.chains[chain].first;
+            let old_predecessor = self.predecessor(chain);
+            self.sorted.remove(&self.sorted_entry(chain));
             self.sorted_position[chain] = self.order.position(first.transaction);
-            self.sorted.insert((key, self.sorted_position[chain], chain));
-            for chain in [old_neighbour, self.neighbours(chain).0, Some(chain)].into_iter().flatten() {
+            self.sorted.insert(self.sorted_entry(chain));
+            for chain in [old_predecessor, self.predecessor(chain), Some(chain)].into_iter().flatten() {
                 self.unchecked.insert((self.rank[chain], chain));
             }
         }
     }
 
-    /// Returns the previous and the next chain of the same key.
-    fn neighbours(&self, chain: usize) -> (Option<usize>, Option<usize>) {
-        let key = self.chains[chain].key;
-        let entry = (key, self.sorted_position[chain], chain);
-        let if_same_key = |&(other_key, _, other): &(usize, usize, usize)| (other_key == key).then_some(other);
-        let previous = self.sorted.range(..entry).next_back().and_then(if_same_key);
-        let next = self.sorted.range(entry..).nth(1).and_then(if_same_key);
-        (previous, next)
+    /// Returns the previous chain of the same key.
+    fn predecessor(&self, chain: usize) -> Option<usize> {
+        let entry = self.sorted_entry(chain);
+        let previous = self.sorted.range(..entry).next_back()?;
+        (previous.key == entry.key).then_some(previous.index)
+    }
+
+    /// Returns the next chain of the same key.
+    fn successor(&self, chain: usize) -> Option<usize> {
+        let entry = self.sorted_entry(chain);
+        let next = self.sorted.range(entry..).nth(1)?;
+        (next.key == entry.key).then_some(next.index)
+    }
+
+    fn sorted_entry(&self, chain: usize) -> SortedChain {
+        SortedChain { key: self.chains[chain].key, position: self.sorted_position[chain], index: chain }
     }
 }
 

@@ -117,10 +117,12 @@ impl Search<'_> {
         let assumptions: Box<[usize]> =
             forced_by.map_or_else(|| [choice].into(), |guesses| guesses.iter().copied().collect());
         let imposed = self.schedule.impose(choice, pair);
-        let edge_count = if imposed.is_ok() { 2 * self.schedule.implied_dependencies(pair).count() } else { 0 };
+        let edge_count = if imposed.is_ok() { self.schedule.implied_dependencies(pair).count() } else { 0 };
         self.steps += 1 + assumptions.len() as u64;
-        self.bytes +=
-            size_of::<Choice>() + 2 * size_of_val(&*assumptions) + edge_count * size_of::<(usize, EdgeLabel)>();
+        // An assumption has a matching entry in `dependents`, and an edge is stored at both of its ends.
+        let assumption_bytes = 2 * size_of_val(&*assumptions);
+        let edge_bytes = 2 * edge_count * size_of::<(usize, EdgeLabel)>();
+        self.bytes += size_of::<Choice>() + assumption_bytes + edge_bytes;
         self.choices.push(Choice {
             pair,
             assumptions: assumptions.clone(),

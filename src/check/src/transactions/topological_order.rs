@@ -15,8 +15,12 @@ pub(super) struct TopologicalOrder<L> {
     pub(super) steps: u64,
 }
 
-/// A node that a search reached, with the index of the entry and the label of the edge that led there.
-type Reached<L> = (usize, Option<(usize, L)>);
+/// An entry in the list of nodes that a search has reached.
+struct Reached<L> {
+    node: usize,
+    /// The index of the entry that led here, and the label of that edge. `None` for the start.
+    parent: Option<(usize, L)>,
+}
 
 impl<L: Copy + PartialEq> TopologicalOrder<L> {
     /// The nodes `0..n` in the given order, without edges.
@@ -59,8 +63,8 @@ impl<L: Copy + PartialEq> TopologicalOrder<L> {
 
     /// The path to the goal if it was reached, followed by `label`.
     fn close_cycle(reached: &[Reached<L>], goal: usize, label: L) -> Option<Vec<L>> {
-        let &(_, parent) = reached.last().filter(|(node, _)| *node == goal)?;
-        let backward = std::iter::successors(parent, |&(index, _)| reached[index].1);
+        let parent = reached.last().filter(|last| last.node == goal)?.parent;
+        let backward = std::iter::successors(parent, |&(index, _)| reached[index].parent);
         let mut cycle: Vec<L> = [label].into_iter().chain(backward.map(|(_, label)| label)).collect();
         cycle.reverse();
         Some(cycle)
@@ -79,14 +83,14 @@ impl<L: Copy + PartialEq> TopologicalOrder<L> {
         let start_position = self.position[start];
         let goal_position = self.position[goal];
         let between = start_position.min(goal_position)..=start_position.max(goal_position);
-        let mut reached = vec![(start, None)];
+        let mut reached = vec![Reached { node: start, parent: None }];
         let mut index = 0;
-        'search: while let Some(&(node, _)) = reached.get(index) {
+        'search: while let Some(&Reached { node, .. }) = reached.get(index) {
             self.steps += 1 + edges[node].len() as u64;
             for &(next, label) in &edges[node] {
                 if between.contains(&self.position[next]) && !self.is_reached[next] {
                     self.is_reached[next] = true;
-                    reached.push((next, Some((index, label))));
+                    reached.push(Reached { node: next, parent: Some((index, label)) });
                     if next == goal {
                         break 'search;
                     }
@@ -94,7 +98,7 @@ impl<L: Copy + PartialEq> TopologicalOrder<L> {
             }
             index += 1;
         }
-        for &(node, _) in &reached {
+        for &Reached { node, .. } in &reached {
             self.is_reached[node] = false;
         }
         reached
@@ -102,7 +106,7 @@ impl<L: Copy + PartialEq> TopologicalOrder<L> {
 
     /// Redistributes the positions of both groups, so that all of `before` precedes all of `after`.
     fn rearrange(&mut self, before: &[Reached<L>], after: &[Reached<L>]) {
-        let mut nodes: Vec<usize> = before.iter().chain(after).map(|&(node, _)| node).collect();
+        let mut nodes: Vec<usize> = before.iter().chain(after).map(|entry| entry.node).collect();
         nodes[..before.len()].sort_unstable_by_key(|&node| self.position[node]);
         nodes[before.len()..].sort_unstable_by_key(|&node| self.position[node]);
         let mut positions: Vec<usize> = nodes.iter().map(|&node| self.position[node]).collect();

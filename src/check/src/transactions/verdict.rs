@@ -27,6 +27,7 @@ pub fn check_transactions(history: &History, requested: Level, limits: Limits) -
             continue;
         }
         match search(history, &dependencies, projection, limits) {
+            // This execution satisfies the weaker levels too.
             SearchResult::Execution => break,
             SearchResult::Impossible(cases) => impossible = Some((level, cases)),
             SearchResult::Unknown(limit) => undecided.push((level, limit)),
@@ -35,6 +36,8 @@ pub fn check_transactions(history: &History, requested: Level, limits: Limits) -
     if let Some((level, cases)) = impossible {
         findings.add(AnomalyKind::NoWriteOrder(level), Evidence::Cases(cases));
     }
+
+    // Real time only adds dependencies, so it is worth checking only if the history may be serializable.
     let strongest = requested.max(Level::Serializable);
     if strongest == Level::StrictSerializable && !findings.rule_out(Level::Serializable) {
         real_time::add_dependencies(history, &reads, &mut dependencies);

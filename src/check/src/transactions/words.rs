@@ -59,9 +59,9 @@ impl Describer<'_> {
             Conflict::RealTime => {
                 let first = &self.0.transactions[from.transaction];
                 let second = &self.0.transactions[to.transaction];
-                let began = if second.has_invocation { format!(" in line {}", second.line) } else { String::new() };
+                let began = if second.has_invocation { format!(" on line {}", second.line) } else { String::new() };
                 format!(
-                    "{} was acknowledged in line {}, before {} began{began}",
+                    "{} was acknowledged on line {}, before {} began{began}",
                     owner_name(from),
                     first.end_line,
                     owner_name(to)
@@ -69,7 +69,7 @@ impl Describer<'_> {
             }
         };
         let reader = |read: OpId| {
-            format!("{}'s read in line {}", owner_name(read), self.0.transactions[read.transaction].end_line)
+            format!("{}'s read on line {}", owner_name(read), self.0.transactions[read.transaction].end_line)
         };
         let basis = match basis {
             Basis::Direct => String::new(),

@@ -1,4 +1,4 @@
-//! Turns a linearizability violation into a history exercise, so that the reader can drag its operations around.
+//! Turns a linearizability violation into a history exercise, whose operations the user can drag around.
 
 use check::history::{Call, Completion, Datum, History, Level, Op, Response, Verdict, Witness};
 use labs::file_reader_report;

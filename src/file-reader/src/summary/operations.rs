@@ -65,7 +65,7 @@ pub(crate) fn level_verdicts(history: &History, report: &Report) -> Vec<LevelVer
                 (Verdict::Fails, describe_contradiction(history, witness))
             }
             history::Verdict::Fails(witness) => (Verdict::Fails, witness.sentence.clone()),
-            history::Verdict::Unknown(bound) => (Verdict::Unknown, format!("the search reached {bound}")),
+            history::Verdict::Unknown(limit) => (Verdict::Unknown, format!("the search reached {limit}")),
             history::Verdict::Unsupported { line } => {
                 (Verdict::NotChecked, format!("defined here for reads and writes, and line {line} is neither"))
             }
@@ -87,7 +87,7 @@ fn describe_contradiction(history: &History, witness: &Witness) -> String {
     let lines: Vec<String> = others.iter().map(u32::to_string).collect();
     match &lines[..] {
         [] => format!("nothing explains line {last}"),
-        _ if others.contains(&last) => format!("operations in line {last} can’t be ordered"),
+        _ if others.contains(&last) => format!("operations on line {last} can’t be ordered"),
         [other] => format!("line {last} contradicts line {other}"),
         few if few.len() <= LISTED_LINES_MAX => format!("line {last} contradicts lines {}", join_with_and(few)),
         many => format!("line {last} contradicts {} others, from line {}", many.len(), many[0]),
@@ -100,6 +100,7 @@ fn to_bar(history: &History, index: usize, role: Role) -> Bar {
     let is_plain = matches!((&op.call, &op.completion), (Call::Read, Completion::Ok(_)) | (Call::Write(_), _));
     Bar {
         process: history.processes()[op.process as usize].clone(),
+        // The label without its verb: the `3` of `read 3`.
         operand: label.split_once(' ').filter(|_| is_plain).map(|(_, operand)| operand.to_owned()),
         // The page's fonts have no arrow.
         label: if matches!(op.call, Call::Cas { .. }) { label.replacen(" → ", " to ", 1) } else { label },

@@ -52,7 +52,7 @@ fn level_verdict(report: &Report, level: transactions::Level) -> LevelVerdict {
                 report.anomalies_ruling_out(level).map(|anomaly| anomaly.kind.to_string()).collect();
             (Verdict::Fails, names.join(", "))
         }
-        transactions::Verdict::Unknown(bound) => (Verdict::Unknown, format!("the search reached {bound}")),
+        transactions::Verdict::Unknown(limit) => (Verdict::Unknown, format!("the search reached {limit}")),
     };
     LevelVerdict { name: level.name().to_owned(), verdict, why }
 }

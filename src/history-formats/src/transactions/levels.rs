@@ -83,10 +83,10 @@ impl NamedLevel {
 
     /// Derives the verdict from a report that covers `implied_by`. Returns `None` if the report implies neither result.
     pub fn verdict(self, report: &Report) -> Option<Verdict> {
-        // Every level forbids these two.
+        // Every level forbids dirty writes and duplicate elements.
         let is_violated = report.anomalies.iter().any(|anomaly| {
             matches!(anomaly.kind, AnomalyKind::DirtyWrite | AnomalyKind::DuplicateElement)
-                || Some(anomaly.kind.rules_out()) <= self.implies
+                || self.implies.is_some_and(|implied| anomaly.kind.rules_out() <= implied)
         });
         if is_violated {
             Some(Verdict::Fails)

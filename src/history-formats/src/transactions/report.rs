@@ -5,8 +5,7 @@ use check::transactions::{
     Anomaly, AnomalyKind, Conflict, Dependency, Describer, Evidence, History, KeyKind, Level, Outcome, Report, Verdict,
     transaction_name,
 };
-use model::words::capitalize;
-use model::words::pluralize;
+use model::words::{capitalize, pluralize};
 use serde::Serialize;
 
 use super::levels::NamedLevel;

@@ -74,17 +74,21 @@ impl<'h> Describer<'h> {
 
     /// Describes an operation as a noun: `C1's write of 4`.
     pub(crate) fn noun_phrase(&self, op: u32) -> String {
-        let process = self.process_name(op);
+        format!("{}'s {}", self.process_name(op), self.noun(op))
+    }
+
+    /// Describes an operation without its process: `write of 4`.
+    pub(crate) fn noun(&self, op: u32) -> String {
         match self.op(op).call {
-            Call::Write(Value::NIL) => format!("{process}'s delete"),
-            Call::Write(value) => format!("{process}'s write of {}", self.value(value)),
-            Call::Cas { to, .. } => format!("{process}'s compare-and-set to {}", self.value(to)),
-            Call::Append(value) => format!("{process}'s append of {}", self.value(value)),
-            Call::Enqueue(value) => format!("{process}'s enqueue of {}", self.value(value)),
-            Call::Read => format!("{process}'s read"),
-            Call::Acquire => format!("{process}'s acquire"),
-            Call::Release => format!("{process}'s release"),
-            Call::Dequeue => format!("{process}'s dequeue"),
+            Call::Write(Value::NIL) => "delete".to_owned(),
+            Call::Write(value) => format!("write of {}", self.value(value)),
+            Call::Cas { to, .. } => format!("compare-and-set to {}", self.value(to)),
+            Call::Append(value) => format!("append of {}", self.value(value)),
+            Call::Enqueue(value) => format!("enqueue of {}", self.value(value)),
+            Call::Read => "read".to_owned(),
+            Call::Acquire => "acquire".to_owned(),
+            Call::Release => "release".to_owned(),
+            Call::Dequeue => "dequeue".to_owned(),
         }
     }
 }
@@ -99,11 +103,12 @@ const VALUE_CHARS_MAX: usize = 40;
 /// Formats a value, replacing the middle of a long one with an ellipsis.
 pub(super) fn abbreviate(datum: &Datum) -> String {
     let text = datum.to_string();
-    if text.chars().count() <= VALUE_CHARS_MAX {
+    let char_count = text.chars().count();
+    if char_count <= VALUE_CHARS_MAX {
         return text;
     }
     let half = VALUE_CHARS_MAX / 2;
     let start: String = text.chars().take(half).collect();
-    let end: Vec<char> = text.chars().rev().take(half).collect();
-    format!("{start}…{}", end.into_iter().rev().collect::<String>())
+    let end: String = text.chars().skip(char_count - half).collect();
+    format!("{start}…{end}")
 }

@@ -48,6 +48,8 @@ fn shrink(
         return Counterexample { items, starts_midway: false };
     }
     let mut counterexample = Counterexample { items: minimizer.remove_unneeded(items.clone()), starts_midway: false };
+
+    // Try to cut off the beginning where the rest fails for every register value.
     if counterexample.items.len() > SMALL_ENOUGH && matches!(kind, ModelKind::Register | ModelKind::Kv) && !has_appends
     {
         minimizer.start = StartState::Any;
@@ -55,6 +57,8 @@ fn shrink(
         let window = minimizer.shortest_failing_suffix(&items).map(|items| minimizer.remove_unneeded(items));
         counterexample = counterexample.or_smaller_suffix(window);
     }
+
+    // Try to cut off the beginning at an operation that reveals the state.
     if counterexample.items.len() > SMALL_ENOUGH {
         minimizer.checks_left = check_budget;
         let window = minimizer.suffix_after_known_state(&items).map(|items| minimizer.remove_unneeded(items));
@@ -167,6 +171,7 @@ impl Minimizer<'_> {
         let fails =
             |items: &[SearchItem]| linear::check(context, self.kind, items, self.limits) == Outcome::NotLinearizable;
         let fails_after = |start: SearchItem| {
+            // `start` takes positions 0 and 1, so the other items move two positions later.
             let start = SearchItem { op_index: SearchItem::SYNTHETIC, invoked: 0, deadline: 1, ..start };
             let shift = |item: &SearchItem| SearchItem {
                 invoked: item.invoked + 2,
@@ -347,7 +352,10 @@ fn queue_groups(items: &[SearchItem]) -> Vec<Vec<u32>> {
 fn contradicting_pair(values: &[Datum], items: &[SearchItem]) -> Option<Vec<SearchItem>> {
     let failing = failing_item(items)?;
     let text = |value: Value| as_text(&values[value.0 as usize]);
-    let full_text = text(failing.observed_value().filter(|_| failing.response != Some(Response::Swapped(false)))?)?;
+    if failing.response == Some(Response::Swapped(false)) {
+        return None;
+    }
+    let full_text = text(failing.observed_value()?)?;
     let overwrites =
         items.iter().filter(|item| item.may_mutate() && !item.is_append() && item.op_index != failing.op_index);
     let last_overwrite = overwrites.map(|item| item.deadline).max();

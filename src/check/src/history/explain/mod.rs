@@ -18,6 +18,10 @@ use describe::Describer;
 const CHECKS_MAX: u32 = 3_000;
 /// The budget of each check, which is small because there are so many.
 const CHECK_LIMITS: Limits = Limits { steps: 200_000, bytes: 64 << 20 };
+/// One check may take at most the caller's step limit divided by this.
+const CHECK_STEPS_DIVISOR: u64 = 4;
+/// A low step limit also reduces the number of checks, to one per this many steps.
+const STEPS_PER_ALLOWED_CHECK: u64 = 100;
 
 /// Explains why `items`, the operations on one key, are not linearizable.
 pub(crate) fn linearizability_witness(
@@ -26,9 +30,11 @@ pub(crate) fn linearizability_witness(
     items: &[SearchItem],
     limits: Limits,
 ) -> Witness {
-    let check_limits =
-        Limits { steps: (limits.steps / 4).min(CHECK_LIMITS.steps), bytes: limits.bytes.min(CHECK_LIMITS.bytes) };
-    let check_budget = u32::try_from(limits.steps / 100).unwrap_or(u32::MAX).min(CHECKS_MAX);
+    let check_limits = Limits {
+        steps: (limits.steps / CHECK_STEPS_DIVISOR).min(CHECK_LIMITS.steps),
+        bytes: limits.bytes.min(CHECK_LIMITS.bytes),
+    };
+    let check_budget = u32::try_from(limits.steps / STEPS_PER_ALLOWED_CHECK).unwrap_or(u32::MAX).min(CHECKS_MAX);
     let key = items.first().map(|item| history.ops()[item.op_index as usize].key);
     let context = key.map_or_else(|| history.values().into(), |key| history.key_context(key));
     let counterexample = minimize::minimize(context, kind, items, check_limits, check_budget);

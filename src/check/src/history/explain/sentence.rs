@@ -7,7 +7,7 @@ use crate::history::model::as_text;
 use crate::history::op::{Call, Completion, Response, SearchItem, Value};
 use crate::history::weak::{Violation, ViolationKind};
 
-/// Explains the describer's counterexample, which is a subset of `key_items`. If it `starts_midway`, the key may
+/// Explains the describer's counterexample, which is a subset of `key_items`. With `starts_midway`, the key may
 /// already have held a value.
 pub(crate) fn explain_counterexample(
     describer: &Describer<'_>,
@@ -242,6 +242,8 @@ fn explain_dequeue(
 ) -> Option<String> {
     let clause = describer.clause(failing.op_index);
     let counterexample = describer.counterexample;
+
+    // The queue can't have been empty.
     if value == Value::NIL {
         let enqueue = counterexample
             .iter()
@@ -251,6 +253,8 @@ fn explain_dequeue(
             describer.noun_phrase(enqueue.op_index)
         ));
     }
+
+    // The value was dequeued more often than it had been enqueued.
     let enqueue_count = counterexample.iter().filter(|item| item.call == Call::Enqueue(value)).count();
     let dequeues_value =
         |item: &SearchItem| item.call == Call::Dequeue && item.response == Some(Response::Found(value));
@@ -270,6 +274,8 @@ fn explain_dequeue(
     {
         return Some(format!("{clause}, which {} had taken out already.", describer.process_name(other.op_index)));
     }
+
+    // Two values were dequeued in the wrong order.
     let enqueue = counterexample.iter().find(|item| item.call == Call::Enqueue(value))?;
     let other_enqueue = counterexample.iter().find(|item| {
         matches!(item.call, Call::Enqueue(other) if other != value)
@@ -297,10 +303,10 @@ pub(crate) fn explain_weak_violation(describer: &Describer<'_>, level: Level, vi
             format!("{clause} before that was written: the write follows from the read.")
         }
         ViolationKind::Overwritten(op) if level == Level::ReadYourWrites => {
-            format!("{clause} after its own {}.", without_owner(describer, op))
+            format!("{clause} after its own {}.", describer.noun(op))
         }
         ViolationKind::Overwritten(op) if describer.op(op).process == process && op < read => {
-            format!("{clause} after its own {}.", without_owner(describer, op))
+            format!("{clause} after its own {}.", describer.noun(op))
         }
         ViolationKind::Overwritten(op) => {
             let write = describer.noun_phrase(op);
@@ -321,13 +327,6 @@ pub(crate) fn explain_weak_violation(describer: &Describer<'_>, level: Level, vi
             format!("{clause}, but however reads are matched to writes, one of those writes comes too late.")
         }
     }
-}
-
-/// Describes an operation without its process: `write of 4`.
-fn without_owner(describer: &Describer<'_>, op: u32) -> String {
-    let phrase = describer.noun_phrase(op);
-    let possessive = format!("{}'s ", describer.process_name(op));
-    phrase.strip_prefix(&possessive).unwrap_or(&phrase).to_owned()
 }
 
 /// Whether the process of `read` had already read the value of `write`.

@@ -6,8 +6,7 @@ use crate::history::op::SearchItem;
 /// The null link.
 const NONE: u32 = u32::MAX;
 
-/// Invocations and responses in history order. Event `2 * item` is an item's invocation, and `2 * item + 1` its
-/// response.
+/// Invocations and responses in history order.
 #[derive(Clone, Debug)]
 pub(crate) struct EventList {
     next: Vec<u32>,
@@ -22,18 +21,20 @@ impl EventList {
         let event_count = items.len() * 2;
         let mut order: Vec<(u32, u32)> = Vec::with_capacity(event_count);
         for (item, index) in items.iter().zip(0..) {
-            order.push((item.invoked, 2 * index));
-            order.push((item.deadline, 2 * index + 1));
+            order.push((item.invoked, invocation_of(index)));
+            order.push((item.deadline, response_of(index)));
         }
         order.sort_unstable();
         let mut list =
             Self { next: vec![NONE; event_count], previous: vec![NONE; event_count], head: NONE, remaining_count: 0 };
         list.remaining_count = u32::try_from(items.len()).unwrap_or(u32::MAX);
         for pair in order.windows(2) {
-            list.next[pair[0].1 as usize] = pair[1].1;
-            list.previous[pair[1].1 as usize] = pair[0].1;
+            let (_, earlier) = pair[0];
+            let (_, later) = pair[1];
+            list.next[earlier as usize] = later;
+            list.previous[later as usize] = earlier;
         }
-        list.head = order.first().map_or(NONE, |first| first.1);
+        list.head = order.first().map_or(NONE, |&(_, event)| event);
         list
     }
 
@@ -43,7 +44,7 @@ impl EventList {
 
     /// The remaining item that was invoked first.
     pub(crate) fn head(&self) -> Option<u32> {
-        (self.head != NONE).then_some(self.head / 2)
+        (self.head != NONE).then_some(item_of(self.head))
     }
 
     /// Fills `candidates` with the items that can be linearized next: those invoked before the first remaining
@@ -52,25 +53,25 @@ impl EventList {
         candidates.clear();
         let mut event = self.head;
         while event != NONE {
-            if event % 2 == 1 {
-                return Some(event / 2);
+            if is_response(event) {
+                return Some(item_of(event));
             }
-            candidates.push(event / 2);
+            candidates.push(item_of(event));
             event = self.next[event as usize];
         }
         None
     }
 
     pub(crate) fn remove(&mut self, item: u32) {
-        self.unlink(2 * item);
-        self.unlink(2 * item + 1);
+        self.unlink(invocation_of(item));
+        self.unlink(response_of(item));
         self.remaining_count -= 1;
     }
 
     /// Undoes [`Self::remove`]. Items must be restored in the reverse order of their removal.
     pub(crate) fn restore(&mut self, item: u32) {
-        self.relink(2 * item + 1);
-        self.relink(2 * item);
+        self.relink(response_of(item));
+        self.relink(invocation_of(item));
         self.remaining_count += 1;
     }
 
@@ -97,4 +98,22 @@ impl EventList {
             self.previous[next as usize] = event;
         }
     }
+}
+
+// Each item has two consecutive event ids: an even one for its invocation, and an odd one for its response.
+
+const fn invocation_of(item: u32) -> u32 {
+    2 * item
+}
+
+const fn response_of(item: u32) -> u32 {
+    2 * item + 1
+}
+
+const fn item_of(event: u32) -> u32 {
+    event / 2
+}
+
+const fn is_response(event: u32) -> bool {
+    event % 2 == 1
 }

@@ -41,6 +41,8 @@ impl Lookahead {
         pending_classes: &[Vec<u32>],
     ) -> Self {
         let completed = &items[..completed_count];
+
+        // Collect the required values, and give each distinct one a slot in `writers`.
         let mut requirements = Vec::new();
         let mut writers: Vec<Writers> = Vec::new();
         let mut slot_by_value = FastMap::default();
@@ -54,6 +56,7 @@ impl Lookahead {
         }
         requirements.sort_by_key(|requirement| items[requirement.item as usize].deadline);
 
+        // Add each write to the slots of the values that it could supply.
         let mut required_values: Vec<(u32, usize)> =
             slot_by_value.iter().map(|(&value, &slot)| (value, slot)).collect();
         required_values.sort_unstable();
@@ -78,6 +81,7 @@ impl Lookahead {
             }
         }
 
+        // Scan backward, keeping the earliest deadline of a blind write.
         let mut next_overwrite = vec![u32::MAX; completed_count + 1];
         for index in (0..completed_count).rev() {
             let item = &items[index];

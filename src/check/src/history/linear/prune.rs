@@ -28,7 +28,7 @@ pub(crate) fn prune(items: &[SearchItem], store: &Store<'_>) -> Vec<SearchItem> 
         observed.binary_search(&value).is_ok()
             || (has_appends && observed.iter().any(|&text| store.contains(text, value)))
     };
-    // This terminates because each round adds a new value to `observed`.
+    // Add the expected value of each pending compare-and-set whose result is observed, until there is no new one.
     loop {
         let expected = items.iter().find_map(|item| match (item.call, item.response) {
             (Call::Cas { from, to }, None) if observed.binary_search(&from).is_err() && is_observed(&observed, to) => {

@@ -86,13 +86,15 @@ impl Clusters {
             .map(|cluster| (cluster.first_response, cluster.last_invocation))
             .collect();
         forward_zones.sort_unstable();
-        if forward_zones.windows(2).any(|pair| pair[1].0 < pair[0].1) {
+        let overlaps = |(_, end): (u32, u32), (next_start, _): (u32, u32)| next_start < end;
+        if forward_zones.windows(2).any(|pair| overlaps(pair[0], pair[1])) {
             return false;
         }
         let is_inside_forward_zone = |cluster: &Cluster| {
-            let earlier_count = forward_zones.partition_point(|zone| zone.0 < cluster.last_invocation);
-            earlier_count > 0 && cluster.first_response < forward_zones[earlier_count - 1].1
+            let earlier_count = forward_zones.partition_point(|&(start, _)| start < cluster.last_invocation);
+            forward_zones[..earlier_count].last().is_some_and(|&(_, end)| cluster.first_response < end)
         };
+        // The first cluster is that of the initial value, which precedes every zone.
         !self.all.iter().skip(1).filter(|cluster| !is_forward(cluster)).any(is_inside_forward_zone)
     }
 }

@@ -5,6 +5,11 @@
 
 use crate::history::hash::{FastHasher, FastMap};
 
+/// A power of two, so that a mask can reduce a hash to a slot.
+const INITIAL_SLOT_COUNT: usize = 64;
+/// The estimated bookkeeping for each separately allocated cost vector.
+const COST_OVERHEAD_BYTES: usize = 32;
+
 /// A hash set of variable-length keys, packed into one allocation.
 #[derive(Clone, Debug)]
 pub(crate) struct VisitedSet {
@@ -23,7 +28,7 @@ pub(crate) struct VisitedSet {
 impl VisitedSet {
     pub(crate) fn new() -> Self {
         Self {
-            slots: vec![0; 64],
+            slots: vec![0; INITIAL_SLOT_COUNT],
             words: Vec::new(),
             len: 0,
             first_costs: Vec::new(),
@@ -33,12 +38,16 @@ impl VisitedSet {
     }
 
     pub(crate) fn memory_bytes(&self) -> usize {
-        4 * self.slots.capacity() + 8 * self.words.capacity() + 4 * self.first_costs.capacity() + self.other_costs_bytes
+        size_of::<u32>() * self.slots.capacity()
+            + size_of::<u64>() * self.words.capacity()
+            + size_of::<u32>() * self.first_costs.capacity()
+            + self.other_costs_bytes
     }
 
     /// Returns whether `key` is new.
     pub(crate) fn insert(&mut self, key: &[u64]) -> bool {
-        self.intern(key).1
+        let (_, is_new) = self.intern(key);
+        is_new
     }
 
     /// Returns `false` if an earlier visit dominates this one. All cost vectors must have the same length.
@@ -58,25 +67,28 @@ impl VisitedSet {
             return false;
         }
         others.push(cost.into());
-        self.other_costs_bytes += 32 + 4 * cost.len();
+        self.other_costs_bytes += COST_OVERHEAD_BYTES + size_of_val(cost);
         true
     }
 
     /// Returns the key's id, and whether the key is new.
     fn intern(&mut self, key: &[u64]) -> (usize, bool) {
+        // Keep the table at most half full.
         if (self.len + 1) * 2 > self.slots.len() {
             self.grow();
         }
         let slot = match self.find(key) {
             Ok(slot) => {
-                let id = self.words[self.slots[slot] as usize - 1] >> 32;
+                let header = self.words[self.slots[slot] as usize - 1];
+                let id = header >> u32::BITS;
                 return (usize::try_from(id).unwrap_or(usize::MAX), false);
             }
             Err(slot) => slot,
         };
         let Ok(start) = u32::try_from(self.words.len() + 1) else { return (self.len, true) };
         self.slots[slot] = start;
-        self.words.push(key.len() as u64 | (self.len as u64) << 32);
+        let header = ((self.len as u64) << u32::BITS) | key.len() as u64;
+        self.words.push(header);
         self.words.extend_from_slice(key);
         self.len += 1;
         (self.len - 1, true)
@@ -96,7 +108,8 @@ impl VisitedSet {
     }
 
     fn key_at(&self, start: usize) -> &[u64] {
-        let len = usize::try_from(self.words[start - 1] & 0xFFFF_FFFF).unwrap_or(0);
+        let header = self.words[start - 1];
+        let len = usize::try_from(header & u64::from(u32::MAX)).unwrap_or(0);
         &self.words[start..start + len]
     }
 

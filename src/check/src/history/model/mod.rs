@@ -18,6 +18,9 @@ pub use mutex::Mutex;
 pub use queue::Queue;
 pub use store::Store;
 
+/// The estimated bookkeeping for one entry of a model's table.
+const ENTRY_OVERHEAD_BYTES: usize = 32;
+
 /// The id that a model assigns to one of its states. Equal states have equal ids.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct State(pub u32);

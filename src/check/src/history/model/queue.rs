@@ -1,6 +1,6 @@
 //! The model of a FIFO queue.
 
-use super::{Model, State};
+use super::{ENTRY_OVERHEAD_BYTES, Model, State};
 use crate::history::hash::FastMap;
 use crate::history::op::{Call, Response, SearchItem, Value};
 
@@ -45,7 +45,8 @@ impl Queue {
             return State(id);
         }
         let id = u32::try_from(self.contents.len()).unwrap_or(u32::MAX);
-        self.bytes += 2 * 4 * elements.len() + 64;
+        // Both tables hold a copy.
+        self.bytes += 2 * (size_of_val(&*elements) + ENTRY_OVERHEAD_BYTES);
         self.state_ids.insert(elements.clone(), id);
         self.contents.push(elements);
         State(id)

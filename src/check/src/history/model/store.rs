@@ -4,7 +4,7 @@
 
 use std::borrow::Cow;
 
-use super::{Model, State, as_text};
+use super::{ENTRY_OVERHEAD_BYTES, Model, State, as_text};
 use crate::history::hash::FastMap;
 use crate::history::op::{Call, Datum, Response, SearchItem, Value};
 
@@ -91,13 +91,14 @@ impl<'h> TextStates<'h> {
             Some(&existing) => existing,
             None => {
                 self.last_id = self.last_id.checked_add(1)?;
-                self.bytes += 2 * text.len() + 64;
+                // Both tables hold a copy.
+                self.bytes += 2 * (text.len() + ENTRY_OVERHEAD_BYTES);
                 self.id_by_text.insert(text.clone().into(), self.last_id);
                 self.text_by_id.insert(self.last_id, text.into());
                 self.last_id
             }
         };
-        self.bytes += 32;
+        self.bytes += ENTRY_OVERHEAD_BYTES;
         self.append_cache.insert((state.0, value.0), id);
         Some(State(id))
     }

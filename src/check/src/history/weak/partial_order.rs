@@ -1,5 +1,10 @@
 //! A strict partial order that stays transitively closed as edges are added.
 
+use crate::history::bits::{WORD_BITS, locate_bit};
+
+/// Testing one bit in this many rows counts as one unit of [`PartialOrder::work`].
+const ROWS_PER_WORK_UNIT: u64 = 8;
+
 /// The new edge would make an element precede itself.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) struct CycleError;
@@ -18,17 +23,19 @@ pub(crate) struct PartialOrder {
 impl PartialOrder {
     pub(crate) fn new(count: u32) -> Self {
         let count = count as usize;
-        let words_per_row = count.div_ceil(64);
+        let words_per_row = count.div_ceil(WORD_BITS);
         Self { successors: vec![0; words_per_row * count], words_per_row, count, work: 0 }
     }
 
     /// The size of the matrix for `count` elements.
     pub(crate) fn memory_bytes(count: u32) -> u64 {
-        u64::from(count).div_ceil(64) * 8 * u64::from(count)
+        let row_bytes = (count as usize).div_ceil(WORD_BITS) * size_of::<u64>();
+        row_bytes as u64 * u64::from(count)
     }
 
     pub(crate) fn precedes(&self, before: u32, after: u32) -> bool {
-        self.successors[before as usize * self.words_per_row + after as usize / 64] >> (after % 64) & 1 == 1
+        let (word, mask) = locate_bit(after);
+        self.successors[before as usize * self.words_per_row + word] & mask != 0
     }
 
     /// Adds an edge and all that follow by transitivity. Returns whether the edge is new.
@@ -39,17 +46,20 @@ impl PartialOrder {
         if self.precedes(before, after) {
             return Ok(false);
         }
+        // `before` and its predecessors gain `after` and its successors.
+        let (before_word, before_mask) = locate_bit(before);
+        let (after_word, after_mask) = locate_bit(after);
         let mut added: Vec<u64> = self.successors[after as usize * self.words_per_row..][..self.words_per_row].to_vec();
-        added[after as usize / 64] |= 1 << (after % 64);
+        added[after_word] |= after_mask;
         for element in 0..self.count {
             let bits = &mut self.successors[element * self.words_per_row..][..self.words_per_row];
-            let gains_successors = element == before as usize || bits[before as usize / 64] >> (before % 64) & 1 == 1;
+            let gains_successors = element == before as usize || bits[before_word] & before_mask != 0;
             if gains_successors {
                 bits.iter_mut().zip(&added).for_each(|(bits, added)| *bits |= added);
                 self.work += self.words_per_row as u64;
             }
         }
-        self.work += self.count as u64 / 8;
+        self.work += self.count as u64 / ROWS_PER_WORK_UNIT;
         Ok(true)
     }
 }
@@ -61,8 +71,8 @@ mod tests {
     #[test]
     fn edges_are_transitive_and_cycles_are_rejected() {
         let mut order = PartialOrder::new(130);
-        for pair in [(0, 1), (2, 129), (1, 2)] {
-            assert_eq!(order.add(pair.0, pair.1), Ok(true));
+        for (before, after) in [(0, 1), (2, 129), (1, 2)] {
+            assert_eq!(order.add(before, after), Ok(true));
         }
         assert!(order.precedes(0, 129) && !order.precedes(129, 0));
         assert_eq!(order.add(0, 129), Ok(false));

@@ -9,6 +9,9 @@ use super::view::{Conflict, View};
 use crate::history::level::Level;
 use crate::history::linear::{ExceededLimit, Limits};
 
+/// The amount of [`PartialOrder::work`] that counts as one step toward the limit.
+const WORK_PER_STEP: u64 = 64;
+
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum SearchError {
     /// The reads with only one possible source already conflict.
@@ -30,11 +33,6 @@ impl<'a> Search<'a> {
         Self { accesses, level, limits, work: 0 }
     }
 
-    /// One step is roughly the work of comparing 64 pairs of accesses.
-    fn steps(&self) -> u64 {
-        self.work / 64
-    }
-
     /// Searches for the view of one process, or for those of all at once. Successive runs share the step limit.
     pub(crate) fn run(&mut self, only_process: Option<u32>) -> Result<(), SearchError> {
         let viewers: Vec<u32> = match only_process {
@@ -47,9 +45,12 @@ impl<'a> Search<'a> {
         self.check_memory(viewers.len(), 1)?;
         let mut views: Vec<View> = Vec::with_capacity(viewers.len());
         for viewer in viewers {
-            views.push(View::new(self.accesses, self.level, viewer));
-            self.charge_work(&views[views.len() - 1..])?;
+            let view = View::new(self.accesses, self.level, viewer);
+            self.charge_work(view.work())?;
+            views.push(view);
         }
+
+        // Settle the reads that have only one possible source, and leave the others to the search.
         let mut ambiguous_reads = Vec::new();
         for read in self.accesses.indices().filter(|&access| self.accesses.get(access).observed.is_some()) {
             if only_process.is_some_and(|process| self.accesses.get(read).process != process) {
@@ -112,14 +113,13 @@ impl<'a> Search<'a> {
             }
         }
         let work_after: u64 = views.iter().map(View::work).sum();
-        self.work += work_after - work_before + u64::from(self.accesses.count());
-        self.charge_work(&[])?;
+        self.charge_work(work_after - work_before + u64::from(self.accesses.count()))?;
         Ok(result)
     }
 
-    fn charge_work(&mut self, views: &[View]) -> Result<(), SearchError> {
-        self.work += views.iter().map(View::work).sum::<u64>();
-        if self.steps() > self.limits.steps {
+    fn charge_work(&mut self, work: u64) -> Result<(), SearchError> {
+        self.work += work;
+        if self.work / WORK_PER_STEP > self.limits.steps {
             return Err(SearchError::GaveUp(ExceededLimit::Steps(self.limits.steps)));
         }
         Ok(())

@@ -60,6 +60,7 @@ impl<'h> Search<'h> {
         let mut items: Vec<SearchItem> =
             history.ops().iter().zip(0..).filter_map(|(op, index)| SearchItem::from_op(index, op)).collect();
         let initial_values: Vec<Value> = (0..history.key_count()).map(|key| history.initial_value(Key(key))).collect();
+        // The store has to know the initial values too, because appends can extend them.
         items.extend(initial_values.iter().map(|&value| InitialOp { process: 0, call: Call::Write(value) }.to_item(0)));
         let store = Store::new(history.values(), &items);
         let mut programs = vec![Vec::new(); history.processes().len()];
@@ -99,6 +100,7 @@ impl<'h> Search<'h> {
             if self.visit() {
                 frames.push(Frame { trail_len: u32::try_from(trail.len()).unwrap_or(u32::MAX), next_process: 0 });
             }
+            // Schedule the next untried update, backtracking if there is none.
             loop {
                 let Some(frame) = frames.last_mut() else { return Ok(false) };
                 self.undo_to(&mut trail, frame.trail_len);

@@ -73,11 +73,15 @@ impl Diagnoser<'_> {
         {
             return self.explain_missing_writer(items);
         }
+
+        // In a queue, a duplicate takes precedence over the causes below.
         if self.kind == ModelKind::Queue
             && let Some(duplicated) = self.find_duplicated_op(items, &writers)
         {
             return Some((Cause::DuplicatedOp, vec![duplicated]));
         }
+
+        // A stale response would be correct if its operation had been invoked at the very start.
         let may_be_stale = self.is_linearizable(&replace_item(items, SearchItem { invoked: 0, ..self.failing }));
         let lost = self.find_lost_op(items);
         if may_be_stale {
@@ -152,7 +156,7 @@ impl Diagnoser<'_> {
         if !(2..=FAILED_OPS_MAX).contains(&failed.len()) || !self.is_linearizable(&with_extra(&failed)) {
             return None;
         }
-        // Together they explain it, so drop ever smaller chunks of those that aren't needed.
+        // The failed operations explain the history together. Drop the unneeded ones, in ever smaller chunks.
         let mut needed = failed;
         let mut chunk_size = needed.len().div_ceil(2);
         while chunk_size > 0 {

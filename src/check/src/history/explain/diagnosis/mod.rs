@@ -138,7 +138,7 @@ impl Diagnoser<'_> {
     }
 }
 
-/// Returns a copy of `items` in which `replacement` takes over from the item of the same operation.
+/// Returns a copy of `items` with `replacement` instead of the item that has the same `op_index`.
 fn replace_item(items: &[SearchItem], replacement: SearchItem) -> Vec<SearchItem> {
     items.iter().map(|item| if item.op_index == replacement.op_index { replacement } else { *item }).collect()
 }

@@ -97,6 +97,8 @@ impl Diagnoser<'_> {
         for item in &initial {
             state = store.apply(state, item).unwrap_or(state);
         }
+
+        // Collect the states since the last operation that completed before the read began.
         let mut states = vec![state];
         for item in order.iter().filter_map(|op| by_op.get(op)) {
             state = store.apply(state, item).unwrap_or(state);

@@ -30,8 +30,8 @@ impl Diagnoser<'_> {
         let caveat = if lists_all { "" } else { ", for example" };
         let process = self.describer.process_name(self.failing.op_index);
         if self.kind == ModelKind::Queue {
-            return match (possible, only) {
-                ([Datum::Nil], "only ") => format!("{process} could only have found the queue empty."),
+            return match possible {
+                [Datum::Nil] if lists_all => format!("{process} could only have found the queue empty."),
                 _ => format!("{process} could {only}have dequeued {}{caveat}.", join_list(&shown, "or")),
             };
         }
@@ -51,7 +51,7 @@ impl Diagnoser<'_> {
         let blamed = join_list(&blamed, "and");
         let would_hold = match hypothesis.next_violation_line {
             None => "It would be linearizable".to_owned(),
-            Some(line) => format!("Up to the next failure, in line {line}, it would be linearizable"),
+            Some(line) => format!("Up to the next failure, on line {line}, it would be linearizable"),
         };
         let otherwise_correct = match hypothesis.next_violation_line {
             None => "nothing else is wrong".to_owned(),

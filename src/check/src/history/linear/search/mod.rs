@@ -27,6 +27,7 @@ use super::event_list::EventList;
 use super::lookahead::Lookahead;
 use super::visited::VisitedSet;
 use super::{ExceededLimit, Limits};
+use crate::history::bits::{WORD_BITS, locate_bit};
 use crate::history::hash::FastMap;
 use crate::history::model::{Model, State};
 use crate::history::op::{Call, SearchItem, Value};
@@ -143,7 +144,7 @@ impl<M: Model> Search<M> {
         }
         Self {
             remaining: EventList::new(&items[..completed_count]),
-            linearized: vec![0; completed_count.div_ceil(64)],
+            linearized: vec![0; completed_count.div_ceil(WORD_BITS)],
             used_counts: vec![0; pending_classes.len()],
             lookahead: Lookahead::new(&model, &items, completed_count, &pending_classes),
             completed_count: u32::try_from(completed_count).unwrap_or(u32::MAX),
@@ -238,7 +239,8 @@ impl<M: Model> Search<M> {
     }
 
     fn is_linearized(&self, item: u32) -> bool {
-        self.linearized[item as usize / 64] >> (item % 64) & 1 == 1
+        let (word, mask) = locate_bit(item);
+        self.linearized[word] & mask != 0
     }
 
     fn apply_move(&mut self, configuration: Configuration, next: Move) -> Configuration {
@@ -263,7 +265,8 @@ impl<M: Model> Search<M> {
         self.trail.push(step);
         if step.item < self.completed_count {
             self.remaining.remove(step.item);
-            self.linearized[step.item as usize / 64] |= 1 << (step.item % 64);
+            let (word, mask) = locate_bit(step.item);
+            self.linearized[word] |= mask;
         } else {
             let class = self.pending_class_of(step.item);
             self.used_counts[class] += 1;
@@ -275,7 +278,8 @@ impl<M: Model> Search<M> {
             let Some(step) = self.trail.pop() else { return };
             if step.item < self.completed_count {
                 self.remaining.restore(step.item);
-                self.linearized[step.item as usize / 64] &= !(1 << (step.item % 64));
+                let (word, mask) = locate_bit(step.item);
+                self.linearized[word] &= !mask;
             } else {
                 let class = self.pending_class_of(step.item);
                 self.used_counts[class] -= 1;

@@ -1,6 +1,7 @@
 //! Recognizes configurations that aren't worth expanding, by lookahead, memoization and dominance.
 
 use super::{Configuration, Search};
+use crate::history::bits::WORD_BITS;
 use crate::history::model::{Model, State};
 
 /// The number of upcoming requirements that are checked for a writer.
@@ -60,7 +61,7 @@ impl<M: Model> Search<M> {
     /// Marks the configuration as visited. Returns `false` if it, or one that dominates it, was visited before.
     pub(super) fn visit(&mut self, configuration: &Configuration, urgent: u32) -> bool {
         let invoked_count = self.lookahead.invoked_before_deadline[urgent as usize] as usize;
-        let head = self.remaining.head().map_or(0, u64::from);
+        let head = self.remaining.head().unwrap_or(0);
         // `hide_before` only matters for the remaining candidates.
         let can_hide = |&&item: &&u32| {
             let op = &self.items[item as usize];
@@ -71,11 +72,12 @@ impl<M: Model> Search<M> {
         let state = if self.is_observable(configuration.state) { configuration.state.0 } else { u32::MAX };
         let state_without_pending = configuration.state_without_pending.map_or(0, |state| u64::from(state.0) + 1);
         self.key.clear();
-        self.key.extend([head | (u64::from(state) << 32), state_without_pending]);
+        self.key.extend([u64::from(head) | (u64::from(state) << 32), state_without_pending]);
         // Only this part of the bitset varies: all items before the head are linearized, and none that were invoked
         // after the urgent deadline.
-        let first_word = usize::try_from(head / 64).unwrap_or(0);
-        self.key.extend_from_slice(&self.linearized[first_word..invoked_count.div_ceil(64).max(first_word)]);
+        let first_word = head as usize / WORD_BITS;
+        let end_word = invoked_count.div_ceil(WORD_BITS).max(first_word);
+        self.key.extend_from_slice(&self.linearized[first_word..end_word]);
         // A configuration is worse if it can hide fewer writes, or has used more pending operations.
         self.cost.clear();
         self.cost.push(u32::MAX - hideable_end);

@@ -139,9 +139,9 @@ fn an_invalid_event_is_reported_with_its_line_and_the_expected_form() {
         ("{\"process\":1,\"type\":\"ok\",\"f\":\"write\"}", "put its `invoke` line before"),
         (
             "{\"process\":0,\"type\":\"ok\",\"f\":\"write\",\"value\":2}",
-            "a different operation from the one it invoked in line 1",
+            "a different operation from the one it invoked on line 1",
         ),
-        ("{\"process\":0,\"type\":\"invoke\",\"f\":\"read\"}", "before the one in line 1 has completed"),
+        ("{\"process\":0,\"type\":\"invoke\",\"f\":\"read\"}", "before the one on line 1 has completed"),
         ("{\"process\":1,\"type\":\"invoke\",\"f\":\"cas\",\"value\":3}", "needs the value [expected, new]"),
         ("{\"process\":1,\"type\":\"invoke\",\"f\":\"enqueue\"}", "a value is needed here"),
     ];
@@ -164,7 +164,7 @@ fn a_file_that_is_not_a_history_gets_a_helpful_error() {
         ("protocol: raft\n", "it is not JSON, EDN or a log"),
         (unclosed_list.as_str(), "line 1: the list that begins here is never closed"),
         (&event[..20], "line 1: this entry is cut off"),
-        (r#"{"ClientId": 0, "Input": 1, "Call": 5, "Return": 9}"#, "the object in line 1 has `ClientId`, `Input`"),
+        (r#"{"ClientId": 0, "Input": 1, "Call": 5, "Return": 9}"#, "the object on line 1 has `ClientId`, `Input`"),
         ("{:process :nemesis, :type :info, :f :start}", "that a client caused"),
     ];
     for (text, expected_text) in cases {

@@ -79,8 +79,8 @@ fn each_kind_of_evidence_has_its_sentence() {
         ),
         (
             "0 ok [:append :x 1] [:append :y 1] | 1 ok [:append :x 2] [:append :y 2] | 2 ok [:r :x [1 2]] [:r :y [2]]",
-            "T1 appended 1 to x before T2 appended 2 to x, as T3's read in line 3 shows.\n  T2 must come before T1: \
-             T2 appended 2 to y before T1 appended 1 to y, since T3's read in line 3 has only the first.",
+            "T1 appended 1 to x before T2 appended 2 to x, as T3's read on line 3 shows.\n  T2 must come before T1: \
+             T2 appended 2 to y before T1 appended 1 to y, since T3's read on line 3 has only the first.",
         ),
         (
             "0 ok [:w :x 1] [:w :y 1] | 1 ok [:w :x 2] [:w :y 2] | 2 ok [:r :x 1] [:r :y 2] | 3 ok [:r :x 2] [:r :y 1]",
@@ -160,7 +160,7 @@ Strict serializability fails: stale read (G-single-realtime).
 Stale read (G-single-realtime):
   T1 (C0, lines 1 and 2, committed): append 1 to x
   T2 (C1, lines 3 and 4, committed): read x = []
-  T1 must come before T2: T1 was acknowledged in line 2, before T2 began in line 3.
+  T1 must come before T2: T1 was acknowledged on line 2, before T2 began on line 3.
   T2 must come before T1: T2 read x = [], which lacks T1's append of 1.
 ";
     let (actual, code) = check_with_flags(&edn(STALE), "--consistency strict-serializable").unwrap();
@@ -267,14 +267,14 @@ fn a_flag_that_does_not_apply_is_rejected() {
 fn ambiguous_input_is_refused_with_its_cause_and_line() {
     let single = json_lines("5 invoke write 1");
     let cases = [
-        (edn("0 ok [:w :x 1] | 1 invoke [:w :x 1]"), "1 is written to key \"x\" here and in line 1"),
+        (edn("0 ok [:w :x 1] | 1 invoke [:w :x 1]"), "1 is written to key \"x\" here and on line 1"),
         (edn("0 fail [:append 3 1] | 0 ok [:append 3 1]"), "even when a transaction is retried"),
-        (edn("0 ok [:w :x 1] | 1 ok [:w :y 1] [:w :y 1]"), "here and in line 2"),
-        (edn("0 ok [:w :x 1] | 1 ok [:append :x 2]"), "as a register and as a list, here and in line 1"),
+        (edn("0 ok [:w :x 1] | 1 ok [:w :y 1] [:w :y 1]"), "here and on line 2"),
+        (edn("0 ok [:w :x 1] | 1 ok [:append :x 2]"), "as a register and as a list, here and on line 1"),
         (edn("0 ok [:append :x 1] | 1 ok [:r :x 1]"), "as a register and as a list"),
         (edn("0 ok [:w :x 1] | 1 ok [:w :x nil]"), "nil or a list where a single value belongs"),
-        (edn("0 invoke [:w :x 1] | 0 invoke [:w :x 2]"), "before the one in line 1 has completed"),
-        (edn("0 invoke [:w :x 1] | 0 ok [:w :x 2]"), "different operations from those it invoked in line 1"),
+        (edn("0 invoke [:w :x 1] | 0 invoke [:w :x 2]"), "before the one on line 1 has completed"),
+        (edn("0 invoke [:w :x 1] | 0 ok [:w :x 2]"), "different operations from those it invoked on line 1"),
         (edn("0 invoke [:r :x nil] | 0 ok [:r :y 2]"), "different operations from those it invoked"),
         (edn("0 invoke [:r :x nil] | 0 ok"), "has no `value`"),
         (edn("0 ok [:w :x 1] | 1 ok [:w :x 2] [:cas :x 3]"), "operation 2 of this transaction is \"cas\""),
