@@ -86,17 +86,17 @@ fn written(run: &dyn SeekableRun, key: &str) -> Option<String> {
 /// Returns whether a view shows the effect of an action, or `None` if that can't be determined.
 fn is_in_effect(view: &View, action: &Action<Op>) -> Option<bool> {
     Some(match action {
-        Action::Crash(who) => status(view, who)? == Some(Status::Down),
-        Action::Restart(who) => status(view, who)?.is_some_and(Status::is_up_or_paused),
-        Action::Pause(who) => status(view, who)? == Some(Status::Paused),
-        Action::Resume(who) => status(view, who)? == Some(Status::Up),
-        Action::Slow { target: who, ms_per_input: times } => {
-            let who = id(who)?;
-            view.nodes.iter().any(|node| node.id == who && node.machine.slowdown_factor == *times)
+        Action::Crash(target) => status(view, target)? == Some(Status::Down),
+        Action::Restart(target) => status(view, target)?.is_some_and(Status::is_up_or_paused),
+        Action::Pause(target) => status(view, target)? == Some(Status::Paused),
+        Action::Resume(target) => status(view, target)? == Some(Status::Up),
+        Action::Slow { target, ms_per_input } => {
+            let target = id(target)?;
+            view.nodes.iter().any(|node| node.id == target && node.machine.slowdown_factor == *ms_per_input)
         }
-        Action::Isolate(who) => {
-            let who = id(who)?;
-            all(view, |from, to| from == who || to == who, |direction| direction.cut)
+        Action::Isolate(target) => {
+            let target = id(target)?;
+            all(view, |from, to| from == target || to == target, |direction| direction.cut)
         }
         Action::Partition { groups } => {
             let groups = ids(groups)?;
@@ -106,17 +106,17 @@ fn is_in_effect(view: &View, action: &Action<Op>) -> Option<bool> {
             let groups = ids(groups)?;
             all(view, |from, to| group_order(&groups, from, to) == Some(true), |direction| direction.cut)
         }
-        Action::Cut { from, to, both_ways: both } => {
-            all(view, between(id(from)?, id(to)?, *both), |direction| direction.cut)
+        Action::Cut { from, to, both_ways } => {
+            all(view, between(id(from)?, id(to)?, *both_ways), |direction| direction.cut)
         }
-        Action::Heal { from, to, both_ways: both } => {
-            !any(view, between(id(from)?, id(to)?, *both), |direction| direction.cut)
+        Action::Heal { from, to, both_ways } => {
+            !any(view, between(id(from)?, id(to)?, *both_ways), |direction| direction.cut)
         }
         Action::HealAll => !any(view, |_, _| true, |direction| direction.cut),
-        Action::Shape { from, to, both_ways: both, change } => {
+        Action::Shape { from, to, both_ways, change } => {
             let (from, to) = (any_id(from.as_ref())?, any_id(to.as_ref())?);
             let fits = |a, b| from.is_none_or(|id| id == a) && to.is_none_or(|id| id == b);
-            let shaped = |a, b| fits(a, b) || *both && fits(b, a);
+            let shaped = |a, b| fits(a, b) || *both_ways && fits(b, a);
             match change {
                 Some(_) => all(view, shaped, |direction| direction.shape == change.as_ref()),
                 None => !any(view, shaped, |direction| direction.shape.is_some()),

@@ -22,22 +22,26 @@ pub struct FailurePattern {
 impl FailurePattern {
     /// Returns the endless sequence of times at which the named component fails and recovers. It starts out running.
     pub fn fail_and_recover_times(self, seed: u64, name: &str) -> impl Iterator<Item = u64> + use<> {
-        let mut identity = Digest::default();
-        identity.write(name.as_bytes());
-        let (chance, identity) = (KeyedRng::new(seed), identity.finish());
-        (0..).scan(0, move |now, nth| {
-            let runs = || {
-                sample_exponential(chance.bits(DrawPurpose::Fault, identity, Time(nth), 0), self.mean_uptime, 1).max(1)
+        let mut digest = Digest::default();
+        digest.write(name.as_bytes());
+        let name_hash = digest.finish();
+        let rng = KeyedRng::new(seed);
+        (0..).scan(0, move |now, period| {
+            let is_running = period % 2 == 0;
+            *now += if is_running {
+                let bits = rng.bits(DrawPurpose::Fault, name_hash, Time(period), 0);
+                sample_exponential(bits, self.mean_uptime, 1).max(1)
+            } else {
+                self.outage_duration
             };
-            *now += if nth % 2 == 0 { runs() } else { self.outage_duration };
             Some(*now)
         })
     }
 }
 
 /// Returns a scheduled crash if `fails`, or else a restart.
-pub fn crash_or_restart(at: Time, who: ProcessId, fails: bool) -> Scheduled {
-    let action = if fails { Action::Crash(who.into()) } else { Action::Restart(who.into()) };
+pub fn crash_or_restart(at: Time, process: ProcessId, fails: bool) -> Scheduled {
+    let action = if fails { Action::Crash(process.into()) } else { Action::Restart(process.into()) };
     Scheduled { at, by: Initiator::Lesson, action }
 }
 

@@ -4,20 +4,20 @@ use sim::{DrawPurpose, KeyedRng, Latency, LinkOverride, ProcessId, Share, Span, 
 
 /// A random number generator that gives the same sequence for the same seed on every platform.
 pub struct SeededRng {
-    chance: KeyedRng,
+    source: KeyedRng,
     draws: u32,
 }
 
 impl SeededRng {
     /// Creates a generator with this seed.
     pub fn new(number: u64) -> Self {
-        Self { chance: KeyedRng::new(number), draws: 0 }
+        Self { source: KeyedRng::new(number), draws: 0 }
     }
 
     /// Returns a number in this inclusive range.
     pub fn in_range(&mut self, low: u64, high: u64) -> u64 {
         self.draws += 1;
-        self.chance.span(DrawPurpose::Fault, 0, Time::ZERO, self.draws, Span(low), Span(high)).0
+        self.source.span(DrawPurpose::Fault, 0, Time::ZERO, self.draws, Span(low), Span(high)).0
     }
 
     /// Returns a number in this inclusive range, as a narrower type.

@@ -1,4 +1,4 @@
-//! Plays a scenario without a trace, and reports only what a hunt judges it by.
+//! Plays a scenario without a trace, and reports only what a hunt checks.
 
 use sim::{Event, EventKind, Limit, Span, Time, UntracedRun};
 

@@ -1,7 +1,7 @@
 //! A lab's state, its pictures and their animation. `README.md` describes the layers.
 //!
 //! It draws a [`model::View`] and acts through a [`registry::Run`], and never names a protocol. With the feature `csr`
-//! it runs in the page, as a part of `app`. With `ssr` it draws the same pictures natively, for the static pages.
+//! it runs in the page, as a part of `ui`. With `ssr` it draws the same pictures natively, for the static pages.
 
 #![cfg_attr(
     not(feature = "csr"),

@@ -28,13 +28,13 @@ struct Case {
 }
 
 fn cases() -> Vec<Case> {
-    let shape = |ops, clients, keys, values, asks: &[Function]| HistoryShape {
-        op_count: ops,
-        client_count: clients,
-        key_count: keys,
-        value_count: values,
+    let shape = |op_count, client_count, key_count, value_count, functions: &[Function]| HistoryShape {
+        op_count,
+        client_count,
+        key_count,
+        value_count,
         unknown_percent: 0,
-        functions: asks.to_vec(),
+        functions: functions.to_vec(),
         falsified_percent: 0,
     };
     let case = |name, kind, shape| Case { name, kind, shape };

@@ -101,11 +101,9 @@ pub(crate) fn key_causes_of_timeout<'a, P: ProtocolView>(
                 involved.push(to);
                 None
             }
-            (&EventKind::Dropped { from, to, reason: loss, .. }, _)
-                if involved.contains(&from) || involved.contains(&to) =>
-            {
+            (&EventKind::Dropped { from, to, reason, .. }, _) if involved.contains(&from) || involved.contains(&to) => {
                 let cause = step.cause.and_then(|cause| past.trace.get(cause));
-                match loss {
+                match reason {
                     DropReason::CutInFlight | DropReason::SentIntoCut => {
                         cause.filter(|_| is_late || ctx.is_cut(event.id, from, to))
                     }

@@ -29,9 +29,9 @@ pub fn narrate_completion<P: Narrate>(
         }
         Outcome::Refused => Narration::client_impact(format!("{me}'s request is refused.")),
         _ if completion.previous_op_failed => {
-            let (repair, action) = latest_fault_repair(ctx, event)
-                .filter(|(_, repair)| was_failing_at(ctx.record, completion.op, *repair))?;
-            Narration::client_impact(format!("{repair}, so {me} gets answers again."))
+            let (description, action) =
+                latest_heal(ctx, event).filter(|(_, heal)| was_failing_at(ctx.record, completion.op, *heal))?;
+            Narration::client_impact(format!("{description}, so {me} gets answers again."))
                 .map(|narration| narration.with_explaining_event(Some(action)))
         }
         outcome if ctx.was_user_requested(completion.op) => {
@@ -54,19 +54,19 @@ fn was_failing_at(record: &Record, success: &OpRecord, event: EventId) -> bool {
         .any(|op| op.invoke_event < event)
 }
 
-/// Returns a description and the event of the latest action, if that was a repair.
-pub fn latest_fault_repair<P: Narrate>(ctx: &NarrationContext<'_, P>, event: &Event<P>) -> Option<(String, EventId)> {
+/// Returns a description and the event of the latest action, if that action healed a fault.
+pub fn latest_heal<P: Narrate>(ctx: &NarrationContext<'_, P>, event: &Event<P>) -> Option<(String, EventId)> {
     let action = ctx.past.actions_before(event.id).next()?;
-    let repair = match (&action.kind, action.process) {
-        (EventKind::Restarted { .. }, Some(who)) => format!("{} is back", ctx.name(who)),
-        (EventKind::Resumed { .. }, Some(who)) => format!("{} runs again", ctx.name(who)),
-        (EventKind::Slowed { ms_per_input: 0, .. }, Some(who)) => format!("{} is fast again", ctx.name(who)),
+    let description = match (&action.kind, action.process) {
+        (EventKind::Restarted { .. }, Some(process)) => format!("{} is back", ctx.name(process)),
+        (EventKind::Resumed { .. }, Some(process)) => format!("{} runs again", ctx.name(process)),
+        (EventKind::Slowed { ms_per_input: 0, .. }, Some(process)) => format!("{} is fast again", ctx.name(process)),
         (EventKind::Shaped { change: None, .. }, _) => "The network works as before".to_owned(),
         (EventKind::Healed { .. }, _) if ctx.is_fully_connected(action) => "The network is whole again".to_owned(),
         (EventKind::Healed { .. }, _) => "A link works again".to_owned(),
         _ => return None,
     };
-    Some((repair, action.id))
+    Some((description, action.id))
 }
 
 /// Returns the latest write of a key that was acknowledged by the time `by`.

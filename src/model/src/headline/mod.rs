@@ -22,7 +22,7 @@ use crate::words::task;
 pub(crate) use causes::key_causes_of_timeout;
 pub use causes::{Causes, ExplainCauses, KEY_CAUSES_MAX, KeyCauses};
 pub use client::NO_FAILURES_HEADLINE;
-pub use client::{latest_acked_write, latest_fault_repair, narrate_completion, outcome_sentence};
+pub use client::{latest_acked_write, latest_heal, narrate_completion, outcome_sentence};
 pub use context::NarrationContext;
 pub(crate) use reads::key_causes_of_read;
 pub(crate) use selection::Headlines;

@@ -164,6 +164,6 @@ pub struct LiveSetting {
     pub key: &'static str,
     /// Its name for readers.
     pub label: &'static str,
-    /// The allowed values, separated by commas.
-    pub allowed_values: &'static str,
+    /// The values that the menu offers, separated by commas. A lab's script may write others.
+    pub menu_values: &'static str,
 }

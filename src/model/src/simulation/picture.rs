@@ -265,11 +265,11 @@ impl<P: Narrate> Simulation<P> {
     }
 
     fn violation(&self, at: Time, event: EventId) -> Violation {
-        let facts = match self.timeline.trace().get(event).map(|event| &event.kind) {
+        let description = match self.timeline.trace().get(event).map(|event| &event.kind) {
             Some(Kind::Violated(violation)) => lazy::violation::<P>(&self.names, violation),
             _ => String::new(),
         };
-        Violation { at, event, description: facts }
+        Violation { at, event, description }
     }
 }
 
@@ -279,36 +279,30 @@ fn cut_views(cuts: &[Cut]) -> Vec<CutView> {
 }
 
 fn machine_rows(machine: MachineView, is_paused: bool) -> Option<RowGroup> {
-    let MachineView {
-        slowdown_factor: slowdown,
-        fsync_lies,
-        clock_drift_ppm: drift,
-        clock_offset_us: clock_offset,
-        unsynced_writes: unsynced,
-        queued_inputs,
-    } = machine;
+    let MachineView { slowdown_factor, fsync_lies, clock_drift_ppm, clock_offset_us, unsynced_writes, queued_inputs } =
+        machine;
     let mut rows: Vec<Row> = Vec::new();
     let mut row = |key, value: String| rows.push(Row { key, value: RowValue::Text(value) });
     if is_paused {
         row("runs", "paused".to_owned());
     }
-    if slowdown != 0 {
-        row("each input takes", words::work(slowdown).to_string());
+    if slowdown_factor != 0 {
+        row("each input takes", words::work(slowdown_factor).to_string());
     }
     if queued_inputs != 0 {
         row("inputs that wait", queued_inputs.to_string());
     }
-    if clock_offset != 0 {
-        row("clock", words::clock_off(clock_offset));
+    if clock_offset_us != 0 {
+        row("clock", words::clock_off(clock_offset_us));
     }
-    if drift != 0 {
-        row("clock speed", words::drift(drift));
+    if clock_drift_ppm != 0 {
+        row("clock speed", words::drift(clock_drift_ppm));
     }
     if fsync_lies {
         row("fsync", "lies".to_owned());
     }
-    if unsynced != 0 {
-        row("writes without fsync", unsynced.to_string());
+    if unsynced_writes != 0 {
+        row("writes without fsync", unsynced_writes.to_string());
     }
     (!rows.is_empty()).then_some(RowGroup { title: "The machine", remark: "what is unusual about it", rows })
 }

@@ -16,17 +16,17 @@ pub fn random_outages<P>(scenario: &mut Scenario<P>, seed: u64, until_ms: u64) {
         let (id, from) = (rng.random_node(nodes), rng.in_range(1, until_ms * 2 / 3));
         let longest = rng.choose(&[200, until_ms / 3, until_ms / 3]);
         let to = from + rng.in_range(2, longest);
-        let who = || Target::from(id);
-        let (crash, restart) = ((from, Action::Crash(who())), (to, Action::Restart(who())));
-        let fsync = |lies| Action::SetFsync { target: who(), is_lying: lies };
+        let target = || Target::from(id);
+        let (crash, restart) = ((from, Action::Crash(target())), (to, Action::Restart(target())));
+        let fsync = |is_lying| Action::SetFsync { target: target(), is_lying };
         let next = ProcessId((id.0 + 1) % nodes).into();
         let steps = match rng.in_range(0, 5) {
             0 => vec![crash, restart],
-            1 => vec![crash, (from.midpoint(to), Action::Wipe(who())), restart],
+            1 => vec![crash, (from.midpoint(to), Action::Wipe(target())), restart],
             2 => vec![(from / 2, fsync(true)), crash, restart, (to, fsync(false))],
-            3 => vec![(from, Action::Pause(who())), (to, Action::Resume(who()))],
-            4 => vec![(from, Action::Isolate(who())), (to, Action::HealAll)],
-            _ => vec![(from, Action::Cut { from: who(), to: next, both_ways: false }), (to, Action::HealAll)],
+            3 => vec![(from, Action::Pause(target())), (to, Action::Resume(target()))],
+            4 => vec![(from, Action::Isolate(target())), (to, Action::HealAll)],
+            _ => vec![(from, Action::Cut { from: target(), to: next, both_ways: false }), (to, Action::HealAll)],
         };
         scenario.script.extend(steps.into_iter().map(|(at, action)| action_at(at, action)));
     }

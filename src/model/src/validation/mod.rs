@@ -115,7 +115,7 @@ fn check_population(scenario: &Scenario, roles: &[&str]) -> Result<(), Validatio
         })?;
         let part = name.split(':').next().unwrap_or_default();
         ensure(!roles.contains(&part), &place, || {
-            format!("{name} is the name of a part that servers play; choose another, such as A or c1")
+            format!("{name} is the name of a server role; choose another, such as A or c1")
         })?;
         seen.push(name);
     }
@@ -124,7 +124,7 @@ fn check_population(scenario: &Scenario, roles: &[&str]) -> Result<(), Validatio
 
 fn check_client(scenario: &Scenario, client: &ClientConfig) -> Result<(), ValidationError> {
     check_servers(scenario, &client.linked_servers, "near")?;
-    check_count("deeds", client.op_kinds.len(), CLIENT_OP_KINDS_MAX).at("does")?;
+    check_count("kinds of operation", client.op_kinds.len(), CLIENT_OP_KINDS_MAX).at("does")?;
     if let Some(every) = client.op_interval {
         check_span_range((every, every), TIMER_INTERVAL_MIN).at("write_every")?;
     }
@@ -271,9 +271,9 @@ impl ActionChecker<'_> {
             | Action::Restart(target)
             | Action::Wipe(target)
             | Action::SetFsync { target, .. } => self.check_server(target),
-            Action::CrashTorn { target: who, kept_writes: kept } => {
-                self.check_server(who)?;
-                check_number((*kept).into(), 0, TORN_WRITES_MAX.into())
+            Action::CrashTorn { target, kept_writes } => {
+                self.check_server(target)?;
+                check_number((*kept_writes).into(), 0, TORN_WRITES_MAX.into())
             }
             Action::Request { to, op } => self.check_request(to, op),
             Action::Shape { from, to, change, .. } => {
@@ -282,21 +282,21 @@ impl ActionChecker<'_> {
                 check_not_empty(change)?;
                 check_change(change).map_err(|error| error.to_string())
             }
-            Action::DropMessage(pick) | Action::DuplicateMessage(pick) => self.check_pick(pick),
-            Action::DelayMessage { selector: pick, delay: by } => {
-                self.check_pick(pick)?;
-                check_span_range((*by, *by), LATENCY_MIN)
+            Action::DropMessage(selector) | Action::DuplicateMessage(selector) => self.check_selector(selector),
+            Action::DelayMessage { selector, delay } => {
+                self.check_selector(selector)?;
+                check_span_range((*delay, *delay), LATENCY_MIN)
             }
-            Action::Slow { target: who, ms_per_input: times } => {
-                self.check_target(who)?;
-                check_number((*times).into(), 0, SLOWDOWN_MAX.into())
+            Action::Slow { target, ms_per_input } => {
+                self.check_target(target)?;
+                check_number((*ms_per_input).into(), 0, SLOWDOWN_MAX.into())
             }
-            Action::SetClock { target: who, change } => {
-                self.check_target(who)?;
+            Action::SetClock { target, change } => {
+                self.check_target(target)?;
                 check_clock(*change)
             }
-            Action::Expire { target: who, timer } => {
-                self.check_target(who)?;
+            Action::Expire { target, timer } => {
+                self.check_target(target)?;
                 if (self.vocabulary.has_timer)(timer) {
                     return Ok(());
                 }
@@ -325,8 +325,8 @@ impl ActionChecker<'_> {
                 let roles = self.vocabulary.roles.join(", ");
                 Err(format!("nobody can play `{}`; the parts are {roles}", truncated(role)))
             }
-            Target::Role { index: nth, .. } if usize::from(*nth) >= NODES_MAX => {
-                Err(format!("there is never a number {nth} of a part; {} is the last", NODES_MAX - 1))
+            Target::Role { index, .. } if usize::from(*index) >= NODES_MAX => {
+                Err(format!("no role has a number {index}; {} is the last", NODES_MAX - 1))
             }
             _ => Ok(()),
         }
@@ -366,8 +366,8 @@ impl ActionChecker<'_> {
         }
     }
 
-    fn check_pick(&self, pick: &MessageSelector) -> CheckResult {
-        let MessageSelector::Matching { kind, from, to, .. } = pick else { return Ok(()) };
+    fn check_selector(&self, selector: &MessageSelector) -> CheckResult {
+        let MessageSelector::Matching { kind, from, to, .. } = selector else { return Ok(()) };
         let kinds = self.vocabulary.message_kinds;
         if let Some(kind) = kind
             && !kinds.contains(&kind.as_str())

@@ -185,14 +185,14 @@ impl MachineView {
     /// Whether a lasting fault affects it.
     pub const fn is_faulty(&self) -> bool {
         let Self {
-            slowdown_factor: slowdown,
+            slowdown_factor,
             fsync_lies,
-            clock_drift_ppm: drift,
-            clock_offset_us: clock_offset,
+            clock_drift_ppm,
+            clock_offset_us,
             unsynced_writes: _,
             queued_inputs: _,
         } = *self;
-        slowdown > 0 || fsync_lies || drift != 0 || clock_offset != 0
+        slowdown_factor > 0 || fsync_lies || clock_drift_ppm != 0 || clock_offset_us != 0
     }
 }
 

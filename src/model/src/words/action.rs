@@ -14,40 +14,42 @@ pub fn describe_action(names: &Names, action: &Action<Op>) -> String {
         Action::Partition { groups } => format!("cut {}", sides(names, groups)),
         Action::PartitionOneWay { groups } => format!("cut {}, one way only", sides(names, groups)),
         Action::Isolate(target) => format!("isolate {}", name(target)),
-        Action::Cut { from, to, both_ways: both } => format!("cut {}", between(names, from, to, *both)),
-        Action::Heal { from, to, both_ways: both } => format!("heal {}", between(names, from, to, *both)),
+        Action::Cut { from, to, both_ways } => format!("cut {}", between(names, from, to, *both_ways)),
+        Action::Heal { from, to, both_ways } => format!("heal {}", between(names, from, to, *both_ways)),
         Action::HealAll => "heal all links".to_owned(),
         Action::Crash(target) => format!("crash {}", name(target)),
-        Action::CrashTorn { target: who, kept_writes: kept } => {
+        Action::CrashTorn { target, kept_writes } => {
             format!(
                 "crash {} in the middle of writing, after {}",
-                name(who),
-                count_with_noun(u64::from(*kept), "write")
+                name(target),
+                count_with_noun(u64::from(*kept_writes), "write")
             )
         }
         Action::Restart(target) => format!("restart {}", name(target)),
         Action::Wipe(target) => format!("empty {}'s disk", name(target)),
-        Action::SetFsync { target: who, is_lying: true } => format!("make {}'s fsync lie", name(who)),
-        Action::SetFsync { target: who, is_lying: false } => format!("make {}'s fsync work again", name(who)),
+        Action::SetFsync { target, is_lying: true } => format!("make {}'s fsync lie", name(target)),
+        Action::SetFsync { target, is_lying: false } => format!("make {}'s fsync work again", name(target)),
         Action::Pause(target) => format!("pause {}", name(target)),
         Action::Resume(target) => format!("resume {}", name(target)),
-        Action::Slow { target: who, ms_per_input: 0 } => format!("make {} as fast as at first", name(who)),
-        Action::Slow { target: who, ms_per_input: times } => {
-            format!("make {} slow, {} for each input", name(who), work(*times))
+        Action::Slow { target, ms_per_input: 0 } => format!("make {} as fast as at first", name(target)),
+        Action::Slow { target, ms_per_input } => {
+            format!("make {} slow, {} for each input", name(target), work(*ms_per_input))
         }
-        Action::SetClock { target: who, change } => set_clock(&name(who), *change),
-        Action::Expire { target: who, timer } => format!("let {}'s {timer} timer run out before its time", name(who)),
+        Action::SetClock { target, change } => set_clock(&name(target), *change),
+        Action::Expire { target, timer } => format!("let {}'s {timer} timer run out before its time", name(target)),
         Action::Request { to, op } => format!("ask {} to {}", name(to), describe_op(names, op)),
-        Action::Shape { from, to, both_ways: both, change: to_what } => {
-            let ends = shaped(names, from.as_ref(), to.as_ref(), *both);
-            match to_what {
-                Some(to_what) => format!("change {ends}: {}", change(to_what)),
+        Action::Shape { from, to, both_ways, change } => {
+            let ends = shaped(names, from.as_ref(), to.as_ref(), *both_ways);
+            match change {
+                Some(change) => format!("change {ends}: {}", describe_link_override(change)),
                 None => format!("make {ends} as at first"),
             }
         }
-        Action::DropMessage(pick) => format!("drop {}", picked(names, pick)),
-        Action::DelayMessage { selector: pick, delay: by } => format!("hold up {} by {by}", picked(names, pick)),
-        Action::DuplicateMessage(pick) => format!("double {}", picked(names, pick)),
+        Action::DropMessage(selector) => format!("drop {}", describe_selector(names, selector)),
+        Action::DelayMessage { selector, delay } => {
+            format!("hold up {} by {delay}", describe_selector(names, selector))
+        }
+        Action::DuplicateMessage(selector) => format!("double {}", describe_selector(names, selector)),
     }
 }
 
@@ -69,15 +71,15 @@ fn sides(names: &Names, groups: &[Vec<Target>]) -> String {
     groups.iter().enumerate().map(side).collect::<Vec<_>>().join(" from ")
 }
 
-fn between(names: &Names, from: &Target, to: &Target, both: bool) -> String {
-    let (first, second) = if both { ("between", "and") } else { ("from", "to") };
+fn between(names: &Names, from: &Target, to: &Target, both_ways: bool) -> String {
+    let (first, second) = if both_ways { ("between", "and") } else { ("from", "to") };
     format!("the link {first} {} {second} {}", target_name(names, from), target_name(names, to))
 }
 
-fn shaped(names: &Names, from: Option<&Target>, to: Option<&Target>, both: bool) -> String {
+fn shaped(names: &Names, from: Option<&Target>, to: Option<&Target>, both_ways: bool) -> String {
     match (from, to) {
-        (Some(from), Some(to)) => between(names, from, to, both),
-        (Some(one), None) | (None, Some(one)) if both => format!("all links of {}", target_name(names, one)),
+        (Some(from), Some(to)) => between(names, from, to, both_ways),
+        (Some(one), None) | (None, Some(one)) if both_ways => format!("all links of {}", target_name(names, one)),
         (Some(from), None) => format!("all links from {}", target_name(names, from)),
         (None, Some(to)) => format!("all links to {}", target_name(names, to)),
         (None, None) => "all links".to_owned(),
@@ -94,16 +96,16 @@ fn set_clock(whose: &str, change: ClockChange) -> String {
 }
 
 /// Describes a picked message: `the second heartbeat from A to the leader`.
-fn picked(names: &Names, pick: &MessageSelector) -> String {
-    let (kind, from, to, nth) = match pick {
+fn describe_selector(names: &Names, selector: &MessageSelector) -> String {
+    let (kind, from, to, index) = match selector {
         MessageSelector::Id(id) => return format!("message {}", id.0),
-        MessageSelector::Matching { kind, from, to, index: nth } => (kind, from, to, nth),
+        MessageSelector::Matching { kind, from, to, index } => (kind, from, to, index),
     };
-    let mut words = match nth {
+    let mut words = match index {
         0 => "the first ".to_owned(),
         1 => "the second ".to_owned(),
         2 => "the third ".to_owned(),
-        nth => format!("number {} of each ", u16::from(*nth) + 1),
+        index => format!("number {} of each ", u16::from(*index) + 1),
     };
     words.push_str(kind.as_deref().unwrap_or("message"));
     for (word, end) in [(" from ", from), (" to ", to)] {
@@ -142,7 +144,7 @@ pub(super) fn one_way(names: &Names, sides: &[Vec<ProcessId>]) -> String {
 }
 
 /// Describes a change in link quality: `latency 50 ms to 100 ms, 5 % lost`.
-pub(super) fn change(change: &LinkOverride) -> String {
+pub(super) fn describe_link_override(change: &LinkOverride) -> String {
     let mut parts: Vec<String> = Vec::new();
     parts.extend(change.latency.map(latency));
     parts.extend(change.loss.map(|lost| format!("{} lost", share(lost))));
@@ -152,12 +154,12 @@ pub(super) fn change(change: &LinkOverride) -> String {
 }
 
 /// Returns the reason for refusing an action, as a clause.
-pub fn refusal_reason(names: &Names, why: &ActionError) -> String {
-    match why {
+pub fn refusal_reason(names: &Names, error: &ActionError) -> String {
+    match error {
         ActionError::NoSuchProcess(id) => format!("there is no process with the number {}", id.0),
         ActionError::NoProcessWithRole { role, index: 0 } => format!("there is no {role} at this moment"),
-        ActionError::NoProcessWithRole { role, index: nth } => {
-            format!("there are no more than {nth} of {role} at this moment")
+        ActionError::NoProcessWithRole { role, index } => {
+            format!("there are no more than {index} of {role} at this moment")
         }
         ActionError::ProcessDown(id) => format!("{} is down", names.of(*id)),
         ActionError::ProcessRunning(id) => format!("{} is running", names.of(*id)),
@@ -180,11 +182,11 @@ pub fn refusal_reason(names: &Names, why: &ActionError) -> String {
         }
         ActionError::NoSuchMessage(_) => "that message is not on its way any more".to_owned(),
         ActionError::NoMatchingMessage { index: 0 } => "no such message is on its way".to_owned(),
-        ActionError::NoMatchingMessage { index: nth } => {
-            format!("{} on the way, not more", count_with_noun(u64::from(*nth), "such message"))
+        ActionError::NoMatchingMessage { index } => {
+            format!("{} on the way, not more", count_with_noun(u64::from(*index), "such message"))
         }
         ActionError::NoSuchTimer(word) => format!("there is no timer called {word}"),
-        ActionError::TimerNotSet { process: who, timer } => format!("{} has not set its {timer} timer", names.of(*who)),
+        ActionError::TimerNotSet { process, timer } => format!("{} has not set its {timer} timer", names.of(*process)),
         ActionError::NothingToShape => "there is no link there".to_owned(),
         ActionError::InvalidLinkQuality => "a latency goes from less to more, and a share is at most 100 %".to_owned(),
         ActionError::RunEnded => "the run has ended. Go back in time, or start again".to_owned(),
@@ -200,6 +202,6 @@ pub fn refusal_reason(names: &Names, why: &ActionError) -> String {
 }
 
 /// Describes a refusal to the person who acted: `This can't be done: A is down`.
-pub fn refusal_sentence(names: &Names, why: &ActionError) -> String {
-    format!("This can't be done: {}", refusal_reason(names, why))
+pub fn refusal_sentence(names: &Names, error: &ActionError) -> String {
+    format!("This can't be done: {}", refusal_reason(names, error))
 }

@@ -65,8 +65,8 @@ pub(super) fn latency(latency: Latency) -> String {
 }
 
 /// Returns the time per input of a process with this slowdown.
-pub(crate) fn work(times: u16) -> Span {
-    Span(sim::world::SLOWDOWN_UNIT.0.saturating_mul(u64::from(times)))
+pub(crate) fn work(ms_per_input: u16) -> Span {
+    Span(sim::world::SLOWDOWN_UNIT.0.saturating_mul(u64::from(ms_per_input)))
 }
 
 /// Formats a clock offset: `500 ms ahead`.

@@ -95,16 +95,16 @@ pub fn describe_event<'a, P: Describe>(
     match &event.kind {
         EventKind::Started => format!("{me} starts"),
         EventKind::Crashed { by, kept_writes: 0 } => format!("{} {me}", acts(*by, "crash")),
-        EventKind::Crashed { by, kept_writes: kept } => {
-            let (crashes, writes) = (acts(*by, "crash"), count_with_noun(u64::from(*kept), "write"));
+        EventKind::Crashed { by, kept_writes } => {
+            let (crashes, writes) = (acts(*by, "crash"), count_with_noun(u64::from(*kept_writes), "write"));
             format!("{crashes} {me} in the middle of writing: {writes} without fsync reached its disk")
         }
         EventKind::Restarted { by } => format!("{} {me}", acts(*by, "restart")),
         EventKind::Cut { by, sides, links } => cut(names, *by, sides, links),
         EventKind::Healed { by, links } => healed(names, *by, links),
         EventKind::Requested { by, op } => format!("{} {me} to {}", acts(*by, "ask"), task::<P>(names, op)),
-        EventKind::Refused { by, action, error: why } => {
-            format!("{} {}: {}", acts(*by, "can't"), describe_action(names, action), refusal_reason(names, why))
+        EventKind::Refused { by, action, error } => {
+            format!("{} {}: {}", acts(*by, "can't"), describe_action(names, action), refusal_reason(names, error))
         }
         EventKind::Sent { to, message, .. } => {
             format!("{me} sends {} {}", names.of(*to), P::describe_message(names, message))
@@ -112,9 +112,9 @@ pub fn describe_event<'a, P: Describe>(
         EventKind::Delivered { from, sent, .. } => {
             format!("{me} receives {} from {}", sent_message(*sent).what, names.of(*from))
         }
-        EventKind::Dropped { from, to, sent, reason: loss, .. } => {
+        EventKind::Dropped { from, to, sent, reason, .. } => {
             let (what, from, to) = (sent_message(*sent).what, names.of(*from), names.of(*to));
-            match loss {
+            match reason {
                 DropReason::CutInFlight | DropReason::SentIntoCut => {
                     format!("The link from {from} to {to} loses {what}: cut by {}", cut_author(trace, event))
                 }
@@ -156,8 +156,8 @@ pub fn describe_event<'a, P: Describe>(
         EventKind::Paused { by } => format!("{} {me}", acts(*by, "pause")),
         EventKind::Resumed { by } => format!("{} {me}", acts(*by, "resume")),
         EventKind::Slowed { by, ms_per_input: 0 } => format!("{} {me} as fast as at first", acts(*by, "make")),
-        EventKind::Slowed { by, ms_per_input: times } => {
-            format!("{} {me} slow: each input takes it {}", acts(*by, "make"), work(*times))
+        EventKind::Slowed { by, ms_per_input } => {
+            format!("{} {me} slow: each input takes it {}", acts(*by, "make"), work(*ms_per_input))
         }
         EventKind::ClockSet { by, change } => clock_set(me, *by, *change),
         EventKind::Expired { by, timer } => {
@@ -166,7 +166,7 @@ pub fn describe_event<'a, P: Describe>(
         EventKind::Shaped { by, links, change } => {
             let links = action::links(names, links);
             match change {
-                Some(change) => format!("{} {links}: {}", acts(*by, "change"), action::change(change)),
+                Some(change) => format!("{} {links}: {}", acts(*by, "change"), action::describe_link_override(change)),
                 None => format!("{} {links} as at first", acts(*by, "make")),
             }
         }
@@ -181,8 +181,8 @@ pub fn describe_event<'a, P: Describe>(
             format!("The link from {} to {} doubles {what} by chance", names.of(from), names.of(to))
         }
         EventKind::Queued { from, sent, .. } => {
-            let why = if past.active_pause(who, event.id).is_some() { "paused" } else { "busy" };
-            format!("{}'s {} waits at {me}: it is {why}", names.of(*from), sent_message(*sent).what)
+            let state = if past.active_pause(who, event.id).is_some() { "paused" } else { "busy" };
+            format!("{}'s {} waits at {me}: it is {state}", names.of(*from), sent_message(*sent).what)
         }
         EventKind::Halted(limit) => format!("The run stops here: {limit}"),
     }

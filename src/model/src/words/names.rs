@@ -53,6 +53,6 @@ pub(crate) fn target_name(names: &Names, target: &Target) -> String {
         Target::Role { role, index: 0 } if ["leader", "primary", "monitor"].contains(&role.as_str()) => {
             format!("the {role}")
         }
-        Target::Role { role, index: nth } => format!("{role} {}", u32::from(*nth) + 1),
+        Target::Role { role, index } => format!("{role} {}", u32::from(*index) + 1),
     }
 }

@@ -73,7 +73,7 @@ fn every_action_is_described() {
     let b = || Target::Process(ProcessId(1));
     let leader = || Target::Role { role: "leader".into(), index: 0 };
     let fitting =
-        |nth| MessageSelector::Matching { kind: Some("vote".into()), from: Some(b()), to: Some(leader()), index: nth };
+        |index| MessageSelector::Matching { kind: Some("vote".into()), from: Some(b()), to: Some(leader()), index };
     let sides = || vec![vec![b()], vec![leader(), Target::Role { role: "follower".into(), index: 2 }]];
     let change = LinkOverride {
         latency: Some(Latency::LongTail { usual: Span::from_millis(5), most: Span::from_millis(50) }),
@@ -108,9 +108,9 @@ fn every_action_is_described() {
         Action::DuplicateMessage(fitting(4)),
     ];
     for (from, to) in [(None, None), (Some(b()), None), (None, Some(b())), (Some(b()), Some(leader()))] {
-        for both in [false, true] {
+        for both_ways in [false, true] {
             let (from, to) = (from.clone(), to.clone());
-            actions.push(Action::Shape { from, to, both_ways: both, change: Some(change) });
+            actions.push(Action::Shape { from, to, both_ways, change: Some(change) });
         }
     }
     actions.push(Action::Shape { from: None, to: None, both_ways: false, change: None });
@@ -119,10 +119,10 @@ fn every_action_is_described() {
         assert_well_formed_event_text(&describe_action(&names(), action));
     }
     assert_eq!(
-        action::change(&change),
+        action::describe_link_override(&change),
         "latency 5 ms with a long tail up to 50 ms, 5 % lost, 0.25 % doubled, 0.0001 % held back"
     );
-    assert_well_formed_event_text(&action::change(&LinkOverride::default()));
+    assert_well_formed_event_text(&action::describe_link_override(&LinkOverride::default()));
 }
 
 #[test]

@@ -181,34 +181,34 @@ impl FailoverMonitor {
     /// Promotes a server if enough have reported; otherwise asks the rest again.
     fn promote_or_ask_again(&mut self, ctx: &mut Ctx<'_>) {
         self.promote_if_enough(ctx);
-        let needs = self.reports_needed();
-        let Some(heard) = self.ongoing_failover.as_ref().map(|failover| self.candidates(failover).len()) else {
+        let required = self.reports_needed();
+        let Some(received) = self.ongoing_failover.as_ref().map(|failover| self.candidates(failover).len()) else {
             return;
         };
         if let Some(failover) = &mut self.ongoing_failover
             && !core::mem::replace(&mut failover.wait_noted, true)
         {
-            ctx.note(Note::AwaitsMoreLogPositions { received: heard, required: needs });
+            ctx.note(Note::AwaitsMoreLogPositions { received, required });
         }
         self.query_servers(ctx);
     }
 
     fn promote_if_enough(&mut self, ctx: &mut Ctx<'_>) {
-        let Some((who, last)) = self.ongoing_failover.as_ref().and_then(|failover| self.choose(failover)) else {
+        let Some((server, last)) = self.ongoing_failover.as_ref().and_then(|failover| self.choose(failover)) else {
             return;
         };
         let failover = self.ongoing_failover.take().unwrap_or_default();
-        let heard = failover.log_reports.keys().copied().collect();
+        let responders = failover.log_reports.keys().copied().collect();
         let EpochRecord { number: epoch, in_sync_servers: in_sync, .. } = self.persistent.epoch;
         let stays = |id: &ProcessId| match failover.log_reports.get(id) {
             Some(report) => !report.resyncing,
             None => failover.silent != Some(*id),
         };
-        let in_sync: Members = in_sync.iter().filter(stays).chain([who]).collect();
+        let in_sync: Members = in_sync.iter().filter(stays).chain([server]).collect();
         let in_sync = if self.config.ack_policy == AckPolicy::AllInSync { in_sync } else { self.servers };
-        self.write(EpochRecord { number: epoch, primary: Some(who), in_sync_servers: in_sync }, ctx);
-        ctx.note(Note::PromotesServer { server: who, epoch, last_position: last, responders: heard });
-        ctx.send(who, Message::AppointPrimary { epoch, in_sync });
+        self.write(EpochRecord { number: epoch, primary: Some(server), in_sync_servers: in_sync }, ctx);
+        ctx.note(Note::PromotesServer { server, epoch, last_position: last, responders });
+        ctx.send(server, Message::AppointPrimary { epoch, in_sync });
         ctx.cancel_timer(Timer::LogPositionQueryTimeout);
         ctx.set_timer(Timer::FailoverTimeout, self.config.failover_timeout);
     }

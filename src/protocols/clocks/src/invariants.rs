@@ -1,8 +1,8 @@
 //! The invariants, checked after every step by a monitor that sees all processes and is invisible to them.
 //!
-//! The monitor takes causality from the true history ([`crate::past`]), never from stamps. Causality is checked under
-//! all settings, although wall clocks violate it once they disagree. The clock conditions apply only to the kinds of
-//! stamp that claim them.
+//! The monitor takes causality from the true history ([`crate::causal_history`]), never from stamps. Causality is
+//! checked under all settings, although wall clocks violate it once they disagree. The clock conditions apply only to
+//! the kinds of stamp that claim them.
 
 use core::cmp::Ordering;
 use std::sync::Arc;
@@ -140,30 +140,30 @@ impl Monitor<ClocksProcess> for InvariantChecker {
 impl InvariantChecker {
     /// The clock condition (Lamport 1978): if one event happened before another, its stamp is lower. It is enough to
     /// check consecutive events of a process, and each send against its arrival.
-    fn check_order(&mut self, who: ProcessId, record: &StepRecord, found: &mut Vec<Violation>) {
-        let mut check = |after: ProcessId, earlier: &Stamp, later: &Stamp| {
+    fn check_order(&mut self, process: ProcessId, record: &StepRecord, found: &mut Vec<Violation>) {
+        let mut check = |earlier_process: ProcessId, earlier: &Stamp, later: &Stamp| {
             if later.tracks_causality() && earlier.partial_cmp(later) != Some(Ordering::Less) {
                 let (earlier, later) = (earlier.clone(), later.clone());
-                found.push(Violation::StampNotIncreasing { process: who, earlier_process: after, earlier, later });
+                found.push(Violation::StampNotIncreasing { process, earlier_process, earlier, later });
             }
         };
         if let (Some((from, sent)), Some(arrival)) = (&record.received_stamp, record.event_stamps.first()) {
             check(*from, sent, arrival);
         }
-        let before = &mut self.seen[who.index()].1;
+        let before = &mut self.seen[process.index()].1;
         for later in &record.event_stamps {
             if let Some(earlier) = before.replace(later.clone()) {
-                check(who, &earlier, later);
+                check(process, &earlier, later);
             }
         }
     }
 
     /// Bounded drift (Kulkarni et al. 2014): no hybrid stamp is behind its replica's wall clock, nor too far ahead.
     fn check_bound(&self, replica: &Replica, found: &mut Vec<Violation>) {
-        let wall = replica.last_step_record.wall_clock_us;
+        let wall_clock_us = replica.last_step_record.wall_clock_us;
         let fits = |stamp: &&Stamp| match stamp {
             Stamp::Hybrid { physical_us: time, .. } => {
-                *time >= wall && stamp.ahead_of_wall_clock_by(wall) <= self.bound
+                *time >= wall_clock_us && stamp.ahead_of_wall_clock_by(wall_clock_us) <= self.bound
             }
             _ => true,
         };
@@ -171,14 +171,16 @@ impl InvariantChecker {
         found.extend(out.map(|stamp| Violation::HybridStampDrifted {
             process: replica.id(),
             stamp: stamp.clone(),
-            wall_clock_us: wall,
+            wall_clock_us,
         }));
     }
 
     /// Checks which versions a write displaced or lost to.
     fn check_resolution(&self, replica: ProcessId, resolution: &WriteResolution, found: &mut Vec<Violation>) {
-        let WriteResolution { incoming_version, discarded_versions: discarded, kept_versions: kept } = resolution;
-        for other in discarded.iter().chain(kept).filter(|other| other.write_id() != incoming_version.write_id()) {
+        let WriteResolution { incoming_version, discarded_versions: discarded, kept_versions } = resolution;
+        for other in
+            discarded.iter().chain(kept_versions).filter(|other| other.write_id() != incoming_version.write_id())
+        {
             for (lower, higher) in [(other, incoming_version), (incoming_version, other)] {
                 let ordered = matches!(lower.stamp, Stamp::Vector(_)) && lower.stamp < higher.stamp;
                 if ordered && !lower.happened_before(higher) {
@@ -188,12 +190,12 @@ impl InvariantChecker {
             }
         }
         for lost in discarded {
-            if let Some(earlier) = kept.iter().find(|held| held.happened_before(lost)) {
+            if let Some(earlier) = kept_versions.iter().find(|held| held.happened_before(lost)) {
                 let (later, earlier) = (Arc::clone(lost), Arc::clone(earlier));
                 found.push(Violation::CausallyLaterWriteLost { replica, later, earlier });
             }
-            let replaced = kept.iter().any(|held| lost.happened_before(held));
-            if let Some(held) = kept.last().filter(|_| self.keeps_concurrent && !replaced) {
+            let replaced = kept_versions.iter().any(|held| lost.happened_before(held));
+            if let Some(held) = kept_versions.last().filter(|_| self.keeps_concurrent && !replaced) {
                 found.push(Violation::ConcurrentWriteLost { replica, lost: Arc::clone(lost), kept: Arc::clone(held) });
             }
         }

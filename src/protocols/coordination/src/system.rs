@@ -72,8 +72,8 @@ impl System for Coordination {
         ],
         keys_with_special_meaning: EXAMPLE_KEYS,
         live_settings: &[
-            LiveSetting { key: CANARIES, label: "Shops in the first stage", allowed_values: "1,3,6,12" },
-            LiveSetting { key: BAKE, label: "Wait between stages", allowed_values: "0s,1s,3s,10s" },
+            LiveSetting { key: CANARIES, label: "Shops in the first stage", menu_values: "1,3,6,12" },
+            LiveSetting { key: BAKE, label: "Wait between stages", menu_values: "0s,1s,3s,10s" },
         ],
         epoch_word: "term",
         has_leaders: true,

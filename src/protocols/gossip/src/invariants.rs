@@ -67,17 +67,17 @@ impl Monitor<GossipProcess> for InvariantMonitor {
     fn observe(
         &mut self,
         at: Time,
-        who: ProcessId,
+        observer: ProcessId,
         processes: &[Option<GossipProcess>],
         violations: &mut Vec<Violation>,
     ) {
-        self.stats.observe(at, who, processes);
-        let Some(GossipProcess::Node(node)) = &processes[who.index()] else { return };
+        self.stats.observe(at, observer, processes);
+        let Some(GossipProcess::Node(node)) = &processes[observer.index()] else { return };
         for change @ &Change { update, old, .. } in &node.changes_this_step {
-            if let Some(invariant) = self.broken_by(who, change)
+            if let Some(invariant) = self.broken_by(observer, change)
                 && !core::mem::replace(&mut self.reported[invariant as usize], true)
             {
-                violations.push(Violation { invariant, observer: who, subject: update.node, old, new: update.status });
+                violations.push(Violation { invariant, observer, subject: update.node, old, new: update.status });
             }
         }
     }

@@ -15,19 +15,15 @@ pub(crate) const LIVE_SETTINGS: &[LiveSetting] = &[
     LiveSetting {
         key: "rate",
         label: "Requests a second",
-        allowed_values: "0,20,50,80,95,140,200,250,300,500,800,1000,2000,2200,5000",
+        menu_values: "0,20,50,80,95,140,200,250,300,500,800,1000,2000,2200,5000",
     },
-    LiveSetting {
-        key: "policy",
-        label: "Balancing",
-        allowed_values: "round_robin,random,least_connections,two_choices",
-    },
-    LiveSetting { key: "retries", label: "Retries", allowed_values: "0,1,2,3,5" },
-    LiveSetting { key: "backoff", label: "Backoff", allowed_values: "0ms,10ms,100ms,1000ms" },
-    LiveSetting { key: "jitter", label: "Jitter", allowed_values: "false,true" },
-    LiveSetting { key: "hedge_after", label: "Hedge after", allowed_values: "never,5ms,10ms,25ms,50ms,100ms" },
-    LiveSetting { key: "budget", label: "Budget for retries and hedges", allowed_values: "0,5,10,20,50,100" },
-    LiveSetting { key: "breaker", label: "Failures that open the breaker", allowed_values: "1,3,5,10,20" },
+    LiveSetting { key: "policy", label: "Balancing", menu_values: "round_robin,random,least_connections,two_choices" },
+    LiveSetting { key: "retries", label: "Retries", menu_values: "0,1,2,3,5" },
+    LiveSetting { key: "backoff", label: "Backoff", menu_values: "0ms,10ms,100ms,1000ms" },
+    LiveSetting { key: "jitter", label: "Jitter", menu_values: "false,true" },
+    LiveSetting { key: "hedge_after", label: "Hedge after", menu_values: "never,5ms,10ms,25ms,50ms,100ms" },
+    LiveSetting { key: "budget", label: "Budget for retries and hedges", menu_values: "0,5,10,20,50,100" },
+    LiveSetting { key: "breaker", label: "Failures that open the breaker", menu_values: "1,3,5,10,20" },
 ];
 
 /// A change to one of a running client's settings.

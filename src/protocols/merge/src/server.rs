@@ -132,12 +132,12 @@ impl Replica {
     }
 
     fn update(&mut self, id: OpId, update: Update, ctx: &mut Ctx<'_>) -> Outcome {
-        if let Update::IncrementCounter(counter, asked) = update
+        if let Update::IncrementCounter(counter, requested) = update
             && matches!(counter, GCounterId::PeopleAdmitted | GCounterId::EscrowTransferredTo(_))
         {
             let left = self.available_places(counter);
-            if left < asked.into() {
-                ctx.note(Note::InsufficientCapacity { requested: asked, available: left });
+            if left < requested.into() {
+                ctx.note(Note::InsufficientCapacity { requested, available: left });
                 self.update_handled_this_step = Some(HandledUpdate { op_id: id, update, was_applied: false });
                 let outcome = Outcome::ConditionFailed(Some(left.to_string()));
                 self.write(Arc::clone(&self.disk.state), Some((id, outcome.clone())), ctx);

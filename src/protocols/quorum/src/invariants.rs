@@ -166,8 +166,8 @@ impl InvariantChecker {
     }
 
     /// Reports a hinted version that neither the hint's holder nor the intended replica still has.
-    fn lost_hint(&self, who: ProcessId, replica: ProcessId, key: &str, old: &Arc<Versions>) -> Option<Violation> {
-        let kept = self.seen[who.index()].hints.get(&(replica, key.to_owned()));
+    fn lost_hint(&self, server: ProcessId, replica: ProcessId, key: &str, old: &Arc<Versions>) -> Option<Violation> {
+        let kept = self.seen[server.index()].hints.get(&(replica, key.to_owned()));
         if kept.is_some_and(|kept| Arc::ptr_eq(kept, old)) {
             return None;
         }
@@ -178,7 +178,7 @@ impl InvariantChecker {
                 || held.is_some_and(|held| held.has_or_supersedes(version))
         };
         let version = old.iter().find(|version| !survives(version)).filter(|_| !target.wiped)?;
-        Some(Violation::HintLost { server: who, replica, key: key.to_owned(), version: Arc::new(version.clone()) })
+        Some(Violation::HintLost { server, replica, key: key.to_owned(), version: Arc::new(version.clone()) })
     }
 }
 
@@ -190,7 +190,7 @@ fn covers_all<K: Ord>(now: &LiteMap<K, Arc<Versions>>, before: &LiteMap<K, Arc<V
 }
 
 /// Reports a version that a server dropped without storing a replacement.
-fn lost_version(who: ProcessId, key: &str, old: &Arc<Versions>, now: Option<&Arc<Versions>>) -> Option<Violation> {
+fn lost_version(server: ProcessId, key: &str, old: &Arc<Versions>, now: Option<&Arc<Versions>>) -> Option<Violation> {
     if now.is_some_and(|now| Arc::ptr_eq(now, old)) {
         return None;
     }
@@ -198,15 +198,15 @@ fn lost_version(who: ProcessId, key: &str, old: &Arc<Versions>, now: Option<&Arc
     let version = Arc::new(old.iter().find(|version| !now.has_or_supersedes(version))?.clone());
     let key = key.to_owned();
     Some(match version.clock {
-        VersionClock::Timestamp(_) => Violation::TimestampRegressed { server: who, key, version, stored_versions: now },
-        VersionClock::Vector(_) => Violation::SiblingDropped { server: who, key, version, stored_versions: now },
+        VersionClock::Timestamp(_) => Violation::TimestampRegressed { server, key, version, stored_versions: now },
+        VersionClock::Vector(_) => Violation::SiblingDropped { server, key, version, stored_versions: now },
     })
 }
 
-fn overwritten(who: ProcessId, key: &str, versions: &Versions) -> Option<Violation> {
+fn overwritten(server: ProcessId, key: &str, versions: &Versions) -> Option<Violation> {
     let (later, earlier) = versions.find_superseded_pair()?;
     let (later, earlier) = (Arc::new(later.clone()), Arc::new(earlier.clone()));
-    Some(Violation::SupersededVersionKept { server: who, key: key.to_owned(), later, earlier })
+    Some(Violation::SupersededVersionKept { server, key: key.to_owned(), later, earlier })
 }
 
 /// Checks of the replies to clients.

@@ -13,7 +13,7 @@ use super::key::{DataType, LIKES, PROFILE, READ_POLICY, STOCK};
 use super::{Regions, RegionsConfig};
 
 const fn policy_setting(data_type: DataType, label: &'static str) -> LiveSetting {
-    LiveSetting { key: data_type.policy_key(), label, allowed_values: "refuse,serve" }
+    LiveSetting { key: data_type.policy_key(), label, menu_values: "refuse,serve" }
 }
 
 impl System for Regions {
@@ -62,7 +62,7 @@ impl System for Regions {
             policy_setting(DataType::Stock, "Policy for the stock"),
             policy_setting(DataType::Counter, "Policy for likes"),
             policy_setting(DataType::Register, "Policy for the profile"),
-            LiveSetting { key: READ_POLICY, label: "Who answers reads", allowed_values: "home,local" },
+            LiveSetting { key: READ_POLICY, label: "Who answers reads", menu_values: "home,local" },
         ],
         // Regions have hues, as epochs have elsewhere.
         epoch_word: "region",

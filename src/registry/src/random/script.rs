@@ -39,33 +39,33 @@ impl Author<'_> {
     fn action(&self, rng: &mut SeededRng) -> Action<Op> {
         let protocol = &self.scenario.protocol;
         let clients = self.scenario.clients.len() as u64;
-        let (who, (a, b), both) = (self.target(rng), rng.choose(&self.links), rng.random_bool());
+        let (target, (a, b), both_ways) = (self.target(rng), rng.choose(&self.links), rng.random_bool());
         let (from, to) = (rng.maybe(|_| a.into()), rng.maybe(|_| b.into()));
         match rng.in_range(0, 26) {
             0 => Action::Partition { groups: self.groups(rng) },
             1 => Action::PartitionOneWay { groups: self.groups(rng) },
-            2 => Action::Isolate(who),
-            3 => Action::Cut { from: a.into(), to: b.into(), both_ways: both },
-            4 => Action::Heal { from: a.into(), to: b.into(), both_ways: both },
+            2 => Action::Isolate(target),
+            3 => Action::Cut { from: a.into(), to: b.into(), both_ways },
+            4 => Action::Heal { from: a.into(), to: b.into(), both_ways },
             5 => Action::HealAll,
-            6 | 7 => Action::Shape { from, to, both_ways: both, change: rng.maybe(SeededRng::random_link_change) },
+            6 | 7 => Action::Shape { from, to, both_ways, change: rng.maybe(SeededRng::random_link_change) },
             8 => Action::DropMessage(self.pick(rng, from, to)),
             9 => Action::DelayMessage { selector: self.pick(rng, from, to), delay: Span(rng.random_micros(1_000_000)) },
             10 => Action::DuplicateMessage(self.pick(rng, from, to)),
-            11 => Action::Crash(who),
-            12 => Action::CrashTorn { target: who, kept_writes: rng.in_range_as_type(0, 9) },
-            13 => Action::Restart(who),
-            14 => Action::Wipe(who),
-            15 => Action::SetFsync { target: who, is_lying: rng.random_bool() },
-            16 => Action::Pause(who),
-            17 => Action::Resume(who),
-            18 => Action::Slow { target: who, ms_per_input: rng.in_range_as_type(0, 99) },
-            19 | 20 => Action::SetClock { target: who, change: clock(rng) },
+            11 => Action::Crash(target),
+            12 => Action::CrashTorn { target, kept_writes: rng.in_range_as_type(0, 9) },
+            13 => Action::Restart(target),
+            14 => Action::Wipe(target),
+            15 => Action::SetFsync { target, is_lying: rng.random_bool() },
+            16 => Action::Pause(target),
+            17 => Action::Resume(target),
+            18 => Action::Slow { target, ms_per_input: rng.in_range_as_type(0, 99) },
+            19 | 20 => Action::SetClock { target, change: clock(rng) },
             21 if !protocol.early_fireable_timers().is_empty() => {
-                Action::Expire { target: who, timer: rng.choose(protocol.early_fireable_timers()).to_owned() }
+                Action::Expire { target, timer: rng.choose(protocol.early_fireable_timers()).to_owned() }
             }
             _ if protocol.accepts_admin() && (clients == 0 || rng.random_bool()) => {
-                Action::Request { to: who, op: Op::Admin(self.admin(rng)) }
+                Action::Request { to: target, op: Op::Admin(self.admin(rng)) }
             }
             _ if clients == 0 => Action::HealAll,
             _ => Action::Request {
@@ -113,7 +113,7 @@ impl Author<'_> {
             _ => {
                 // The later values would flood the run.
                 let setting = rng.choose(live);
-                let values: Vec<&str> = setting.allowed_values.split(',').take(3).collect();
+                let values: Vec<&str> = setting.menu_values.split(',').take(3).collect();
                 Op::Put { key: setting.key.to_owned(), value: rng.choose(&values).to_owned() }
             }
         }

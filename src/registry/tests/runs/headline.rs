@@ -88,7 +88,7 @@ fn why_is_answered_in_three_steps_that_end_with_what_was_done() {
 
 #[test]
 fn a_fault_and_a_repair_at_the_same_moment_are_told_apart() {
-    let slow = |id, times| Action::Slow { target: ProcessId(id).into(), ms_per_input: times };
+    let slow = |id, ms_per_input| Action::Slow { target: ProcessId(id).into(), ms_per_input };
     let mut run =
         run(vec![action_at(500, slow(1, 2)), action_at(3_000, slow(0, 2)), action_at(3_000, slow(1, 0))], 4_000);
     let text = headline_at(&mut run, 3_001);

@@ -80,11 +80,11 @@ fn an_old_leader_steps_down_because_of_the_heal_that_let_a_message_through() {
 fn a_heal_long_before_an_election_is_not_its_cause() {
     let old = leads(1, 2_000);
     let (a, b) = (ProcessId((old.0 + 1) % 5), ProcessId((old.0 + 2) % 5));
-    let link = |both| (Target::Process(a), Target::Process(b), both);
-    let (from, to, both) = link(true);
+    let link = |both_ways| (Target::Process(a), Target::Process(b), both_ways);
+    let (from, to, both_ways) = link(true);
     let script = vec![
-        action_at(2_000, Action::Cut { from: from.clone(), to: to.clone(), both_ways: both }),
-        action_at(2_100, Action::Heal { from, to, both_ways: both }),
+        action_at(2_000, Action::Cut { from: from.clone(), to: to.clone(), both_ways }),
+        action_at(2_100, Action::Heal { from, to, both_ways }),
         action_at(4_000, Action::Crash(leader())),
     ];
     let run = run_of(1, 6_000, script);
@@ -180,8 +180,8 @@ fn an_election_that_somebody_forced_leads_back_to_them() {
 
 #[test]
 fn a_message_that_was_held_up_says_so_and_goes_on_to_why_it_was_sent() {
-    let pick = MessageSelector::Matching { kind: Some("heartbeat".into()), from: None, to: None, index: 0 };
-    let script = vec![action_at(2_000, Action::DelayMessage { selector: pick, delay: Span::from_millis(20) })];
+    let selector = MessageSelector::Matching { kind: Some("heartbeat".into()), from: None, to: None, index: 0 };
+    let script = vec![action_at(2_000, Action::DelayMessage { selector, delay: Span::from_millis(20) })];
     let mut scenario = five(1);
     scenario.clients.clear();
     // A moment at which heartbeats are on their way.
@@ -234,7 +234,7 @@ fn what_a_script_could_not_do_stands_in_the_short_account() {
 
 /// A run with every action, a dozen of each fault.
 fn everything() -> Run {
-    let heartbeat = |nth| MessageSelector::Matching { kind: None, from: Some(leader()), to: None, index: nth };
+    let heartbeat = |index| MessageSelector::Matching { kind: None, from: Some(leader()), to: None, index };
     let worse = LinkOverride {
         latency: Some(Latency::LongTail { usual: Span::from_millis(10), most: Span::from_millis(80) }),
         loss: Some(Share(50_000)),

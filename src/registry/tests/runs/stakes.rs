@@ -251,8 +251,7 @@ fn each_value_that_a_list_offers_is_taken_and_stands_afterwards() {
         let shop = scenario(protocol, nodes, 1, Vec::new());
         let settings = shop.start().unwrap().live_settings();
         assert!(settings.len() >= 4);
-        for (key, value) in settings.iter().flat_map(|one| one.allowed_values.split(',').map(|value| (one.key, value)))
-        {
+        for (key, value) in settings.iter().flat_map(|one| one.menu_values.split(',').map(|value| (one.key, value))) {
             let mut run = testing::run_until(&shop, Time(500_000));
             run.act(ask(nodes, Op::Put { key: key.to_owned(), value: value.to_owned() })).unwrap();
             run.seek(Time(1_000_000));

@@ -64,8 +64,8 @@ fn who_takes_part_is_checked() {
         (refused(name("a\nb")), "nodes[1]", "1 to 24 bytes"),
         (refused(name("abcdefghijklmnopqrstuvwxyz")), "nodes[1]", "1 to 24 bytes"),
         (refused(|scenario| scenario.clients[0].name = "B".into()), "clients[0].name", "called B"),
-        (refused(name("leader")), "nodes[1]", "the name of a part"),
-        (refused(name("follower:1")), "nodes[1]", "the name of a part"),
+        (refused(name("leader")), "nodes[1]", "the name of a server role"),
+        (refused(name("follower:1")), "nodes[1]", "the name of a server role"),
         (refused(|scenario| scenario.clients = vec![good().clients[0].clone(); 101]), "clients", "100 is the most"),
         (
             refused(|scenario| scenario.clients[0].op_kinds = vec![OpKind::Get; CLIENT_OP_KINDS_MAX + 1]),
@@ -196,7 +196,7 @@ fn settings_of_primary_backup_replication_are_checked() {
     let expired = act(Action::Expire { target: process(0), timer: "election".into() });
     for (found, place, words) in [
         (refused_backup(|scenario, _| scenario.nodes.truncate(1)), "nodes", "the last node is the monitor"),
-        (refused_backup(|scenario, _| scenario.nodes[1] = "monitor".into()), "nodes[1]", "the name of a part"),
+        (refused_backup(|scenario, _| scenario.nodes[1] = "monitor".into()), "nodes[1]", "the name of a server role"),
         (
             refused_backup(|scenario, _| scenario.clients[0].linked_servers = vec![ProcessId(0), ProcessId(2)]),
             "clients[0].near[1]",
@@ -269,7 +269,7 @@ fn the_network_is_checked() {
 fn actions_are_checked() {
     let get = || Op::Get { key: "x".into() };
     let put = |key: &str, value: &str| Op::Put { key: key.into(), value: value.into() };
-    let role = |role: &str, nth| Target::Role { role: role.into(), index: nth };
+    let role = |role: &str, index| Target::Role { role: role.into(), index };
     let link = |from, to| Action::Cut { from: process(from), to: process(to), both_ways: true };
     let groups = |groups: &[&[u8]]| Action::Partition {
         groups: groups.iter().map(|group| group.iter().copied().map(process).collect()).collect(),
@@ -279,7 +279,7 @@ fn actions_are_checked() {
         other => other,
     };
     let ask = |to, op| Action::Request { to, op };
-    let clock = |who, change| Action::SetClock { target: who, change };
+    let clock = |target, change| Action::SetClock { target, change };
     let end = |id: Option<u8>| id.map(process);
     let shape = |from, to, change| Action::Shape { from: end(from), to: end(to), both_ways: true, change };
     let pick = |kind: Option<&str>, from, to| MessageSelector::Matching {
@@ -347,7 +347,7 @@ fn actions_are_checked() {
         (Action::Crash(process(4)), "no process with the number 4; there are 4"),
         (Action::Crash(process(3)), "c1 is a client"),
         (Action::Restart(role("king", 0)), "nobody can play `king`; the parts are leader, follower, candidate"),
-        (Action::Isolate(role("leader", 200)), "never a number 200"),
+        (Action::Isolate(role("leader", 200)), "no role has a number 200"),
         (link(1, 1), "no link between B and B"),
         (link(1, 3), "no link between B and c1"),
         (groups(&[&[0, 1]]), "at least two sides"),

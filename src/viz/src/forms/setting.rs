@@ -27,8 +27,8 @@ pub fn value_text(dial: &Dial) -> String {
         Dial::DurationRange { low, high, .. } => [&ms_text(*low), " to ", &ms_text(*high), " ms"].concat(),
         Dial::Percentage(share) => [&format_percent_number(*share), " %"].concat(),
         Dial::Number { value, .. } => value.map_or_else(|| "never".to_owned(), |number| number.to_string()),
-        Dial::Choice { selected_index: value, options: of } => {
-            of.get(*value).copied().unwrap_or_default().replace('_', " ")
+        Dial::Choice { selected_index: value, options } => {
+            options.get(*value).copied().unwrap_or_default().replace('_', " ")
         }
     }
 }

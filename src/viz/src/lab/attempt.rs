@@ -16,7 +16,7 @@ pub(crate) struct ChallengeAttempt {
     /// The status of each goal; `None` if the goals aren't checked.
     pub(crate) progress: Option<GoalProgress>,
     branch: usize,
-    judged_at: Time,
+    checked_at: Time,
     /// The number of faults that the reader has injected so far.
     pub(crate) faults_used: u32,
     /// Whether the run has reached its end.
@@ -39,7 +39,7 @@ pub(crate) struct ReaderSolution {
 }
 
 /// The interval between goal checks during playback, in simulated time.
-pub(super) const JUDGED_EVERY_US: u64 = 20_000;
+pub(super) const CHECK_INTERVAL_US: u64 = 20_000;
 
 pub(super) fn goals(challenge: &Challenge) -> impl Iterator<Item = &Goal> + Clone {
     challenge.goals.iter().map(|g| &g.goal)
@@ -70,7 +70,7 @@ impl ChallengeAttempt {
 
     /// Turns goal checks off, for a run that differs from the lesson's by more than the reader's actions.
     #[must_use]
-    pub(crate) fn without_judging(self) -> Self {
+    pub(crate) fn without_goal_checks(self) -> Self {
         Self { progress: None, ..self }
     }
 
@@ -80,8 +80,8 @@ impl ChallengeAttempt {
     }
 
     /// Whether enough time has passed since the last check.
-    pub(super) fn is_judging_due(&self, now: Time) -> bool {
-        self.is_checking_goals() && now.0.abs_diff(self.judged_at.0) >= JUDGED_EVERY_US
+    pub(super) fn is_check_due(&self, now: Time) -> bool {
+        self.is_checking_goals() && now.0.abs_diff(self.checked_at.0) >= CHECK_INTERVAL_US
     }
 
     /// Checks the goals at the run's cursor.
@@ -91,7 +91,7 @@ impl ChallengeAttempt {
             self.branch = run.current_branch();
             self.progress = Some(GoalProgress::new(goals(challenge)));
         }
-        self.judged_at = run.cursor_time();
+        self.checked_at = run.cursor_time();
         self.faults_used = count_reader_faults(run);
         self.is_over = run.cursor_time() >= run.end_time();
         if let Some(progress) = &mut self.progress {

@@ -224,7 +224,7 @@ impl LabState {
         let to = self.now() + span;
         self.clear_scheduled_stop();
         self.playing.set(false);
-        self.judge_at_intervals_until(to);
+        self.check_challenge_until(to);
         self.pause_at(to);
     }
 
@@ -318,15 +318,15 @@ impl LabState {
         }
         if let Some(challenge) = self.challenge() {
             let fixed_part = |scenario| challenge.apply_settings(&without_reader_actions(scenario));
-            let judged = fixed_part(scenario) == fixed_part(&self.lab().scenario);
-            let hints_shown = self.attempt.with_untracked(|trial| trial.hints_shown);
-            let trial = ChallengeAttempt::new(Some(challenge)).with_hints_shown(hints_shown);
-            self.attempt.set(if judged { trial } else { trial.without_judging() });
-            if !judged {
+            let is_lessons_run = fixed_part(scenario) == fixed_part(&self.lab().scenario);
+            let hints_shown = self.attempt.with_untracked(|attempt| attempt.hints_shown);
+            let attempt = ChallengeAttempt::new(Some(challenge)).with_hints_shown(hints_shown);
+            self.attempt.set(if is_lessons_run { attempt } else { attempt.without_goal_checks() });
+            if !is_lessons_run {
                 let when = "Replayed with your change. Explore freely: the challenge is off until you start again.";
                 self.notice.set(when.to_owned());
             } else if !challenge.settings.is_empty() {
-                self.judge_challenge();
+                self.check_challenge();
             }
         }
     }
@@ -351,7 +351,7 @@ impl LabState {
         self.clear_scheduled_stop();
         self.playing.set(false);
         let attempt = self.attempt.get_untracked();
-        self.attempt.set(attempt.clone().without_judging());
+        self.attempt.set(attempt.clone().without_goal_checks());
         SetAsideRun { run: self.swap_in_run(run, at), attempt }
     }
 

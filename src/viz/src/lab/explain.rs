@@ -17,18 +17,18 @@ struct NamedEventCache(Cell<Option<(Time, EventId, Time)>>);
 struct CachedEvent(Cell<Option<(EventId, Time, bool)>>);
 
 /// Returns the event for a lesson's sentence or, without one, for the run's headline.
-pub(super) fn event_for_sentence(state: &LabState, said: Option<&LessonSentence>) -> Option<EventId> {
-    said.map_or_else(|| event_for_headline(state), |said| event_for_lesson_sentence(state, said))
+pub(super) fn event_for_sentence(state: &LabState, sentence: Option<&LessonSentence>) -> Option<EventId> {
+    sentence.map_or_else(|| event_for_headline(state), |sentence| event_for_lesson_sentence(state, sentence))
 }
 
 /// A sentence may appear shortly before its event. Returns `None` until the event happens.
-fn event_for_lesson_sentence(state: &LabState, said: &LessonSentence) -> Option<EventId> {
-    if said.why.is_empty() {
+fn event_for_lesson_sentence(state: &LabState, sentence: &LessonSentence) -> Option<EventId> {
+    if sentence.why.is_empty() {
         return None;
     }
     let (named, now) = (state.extensions.get_or_default::<NamedEventCache>(), state.now());
-    if named.0.get().is_none_or(|(sentence, ..)| sentence != said.at) {
-        named.0.set(state.with_run(|run| said.find_event(run, now)).map(|event| (said.at, event.id, event.at)));
+    if named.0.get().is_none_or(|(cached_at, ..)| cached_at != sentence.at) {
+        named.0.set(state.with_run(|run| sentence.find_event(run, now)).map(|event| (sentence.at, event.id, event.at)));
     }
     named.0.get().filter(|(.., at)| *at <= now).map(|(_, event, _)| event)
 }

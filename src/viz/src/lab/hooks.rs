@@ -38,8 +38,8 @@ impl LabState {
     }
 
     /// Returns the event that "Why?" explains, for a lesson's sentence or else the run's headline.
-    pub(crate) fn event_to_explain(&self, said: Option<&LessonSentence>) -> Option<EventId> {
-        self.hooks.get().and_then(|rest| (rest.event_to_explain)(self, said))
+    pub(crate) fn event_to_explain(&self, sentence: Option<&LessonSentence>) -> Option<EventId> {
+        self.hooks.get().and_then(|rest| (rest.event_to_explain)(self, sentence))
     }
 }
 
@@ -55,7 +55,7 @@ pub(crate) fn headline(state: &LabState, at: Time) -> Option<Headline> {
 
 fn on_snapshot_change(state: &LabState, is_due: bool) {
     if is_due {
-        state.judge_challenge();
+        state.check_challenge();
     }
     state.refresh_comparison();
 }

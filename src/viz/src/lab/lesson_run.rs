@@ -38,7 +38,7 @@ impl LabState {
     pub(crate) fn lesson_slowest_response(&self) -> Span {
         *self.extensions.get_or_default::<LessonRun>().slowest_response.get_or_init(|| {
             let mut run = self.lab().start();
-            run.seek(self.lesson_text.sentences.last().map_or_else(|| self.lab().poster, |said| said.at));
+            run.seek(self.lesson_text.sentences.last().map_or_else(|| self.lab().poster, |sentence| sentence.at));
             let overview = run.overview();
             let ops = overview.client_lanes.iter().flat_map(|lane| lane.ops.iter_from(0));
             ops.filter_map(|op| {

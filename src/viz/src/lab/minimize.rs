@@ -7,7 +7,7 @@ use model::scenario::Scheduled;
 use registry::{Run, Scenario};
 use sim::{Span, Time};
 
-use super::attempt::{JUDGED_EVERY_US, goals, without_reader_actions};
+use super::attempt::{CHECK_INTERVAL_US, goals, without_reader_actions};
 
 /// The extra time that a trial gets beyond what the reader's run took to pass.
 const TRIAL_EXTRA_TIME: Span = Span::from_millis(2_000);
@@ -84,7 +84,7 @@ impl SolutionMinimizer {
         }
         let Some((run, progress)) = &mut self.trial else { return SliceResult::Failed };
         while !is_over() {
-            let to = (run.cursor_time() + Span(JUDGED_EVERY_US)).min(self.until);
+            let to = (run.cursor_time() + Span(CHECK_INTERVAL_US)).min(self.until);
             run.seek(to);
             progress.update(goals(challenge), run);
             if progress.is_passed() {

@@ -2,13 +2,13 @@
 
 mod anchors;
 pub(crate) mod attempt;
+mod challenge;
 pub(crate) mod comparison;
 pub mod comparison_targets;
 pub mod drive;
 mod explain;
 pub(crate) mod extensions;
 pub(crate) mod hooks;
-mod judge;
 pub(crate) mod lesson_run;
 pub(crate) mod minimize;
 mod people;

@@ -6,16 +6,19 @@ use labs::People;
 pub(super) fn with_client_names(text: &str, names: &[String], people: &People) -> String {
     let person =
         |word: &str| people.names.iter().find(|(id, _)| names.get(id.index()).is_some_and(|name| name == word));
-    let mut said = String::new();
+    let mut rewritten = String::new();
     for piece in text.split_inclusive(|c: char| !c.is_alphanumeric()) {
         let word = piece.trim_end_matches(|c: char| !c.is_alphanumeric());
-        said.push_str(person(word).map_or(word, |(_, name)| name));
-        said.push_str(&piece[word.len()..]);
+        rewritten.push_str(person(word).map_or(word, |(_, name)| name));
+        rewritten.push_str(&piece[word.len()..]);
     }
     if text.split(' ').next().and_then(person).is_some() {
-        said = said.replace(", so it ", ", and ");
+        rewritten = rewritten.replace(", so it ", ", and ");
     }
-    people.phrases.iter().fold(said, |said, (runs, lessons)| said.replace(runs.as_str(), lessons))
+    people
+        .phrases
+        .iter()
+        .fold(rewritten, |rewritten, (generated, replacement)| rewritten.replace(generated.as_str(), replacement))
 }
 
 #[cfg(test)]
@@ -34,7 +37,7 @@ mod tests {
             with_client_names("c1 hears nothing, so it sends x + 3.", &names, &people),
             "Ana hears nothing, and sends order 3."
         );
-        let said = with_client_names("auth is down, so S turns c1 away; c12 waits for c1.", &names, &people);
-        assert_eq!(said, "auth is down, so S turns Ana away; c12 waits for Ana.");
+        let rewritten = with_client_names("auth is down, so S turns c1 away; c12 waits for c1.", &names, &people);
+        assert_eq!(rewritten, "auth is down, so S turns Ana away; c12 waits for Ana.");
     }
 }

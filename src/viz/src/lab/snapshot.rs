@@ -305,17 +305,17 @@ fn next_simulated_event(run: &Run) -> Option<EventView> {
 
 fn explain_selection(run: &Run, view: &View, wanted: SnapshotRequest, known: Option<&Snapshot>) -> Arc<Explanation> {
     let node = view.nodes.iter().find(|node| wanted.selection == Selection::Process(node.id));
-    let asked = wanted.needs_explanation.then(|| (wanted.selection, node.map_or(Time::ZERO, |node| node.role_since)));
+    let subject = wanted.needs_explanation.then(|| (wanted.selection, node.map_or(Time::ZERO, |node| node.role_since)));
     let branch = run.current_branch();
     match known.map(|old| &old.explanation) {
-        Some(old) if (old.subject, old.branch) == (asked, branch) => Arc::clone(old),
+        Some(old) if (old.subject, old.branch) == (subject, branch) => Arc::clone(old),
         _ => {
-            let about = asked.and_then(|(picked, _)| match picked {
+            let about = subject.and_then(|(picked, _)| match picked {
                 Selection::Event(id) => Some(id),
                 _ => last_role_change_event(run, node?),
             });
             let (steps, past) = about.map(|id| (run.cause_chain(id), run.causal_past(id))).unwrap_or_default();
-            Arc::new(Explanation { subject: asked, event: about, branch, steps, causal_past: past })
+            Arc::new(Explanation { subject, event: about, branch, steps, causal_past: past })
         }
     }
 }

@@ -287,12 +287,12 @@ impl LabState {
     /// Returns the business figures that the lesson asks for.
     pub(crate) fn business_impact(&self) -> BusinessImpact {
         let asked = self.lesson_text.stake.impact_query();
-        let query = ImpactQuery { period: self.judged_period().or(asked.period), ..asked };
+        let query = ImpactQuery { period: self.challenge_period().or(asked.period), ..asked };
         self.with_run(|run| run.business_impact(&query))
     }
 
-    /// Returns the period whose requests the challenge judges, if it has one.
-    pub(crate) fn judged_period(&self) -> Option<Range<Time>> {
+    /// Returns the period whose requests the challenge counts, if it has one.
+    pub(crate) fn challenge_period(&self) -> Option<Range<Time>> {
         self.challenge()?.targets().find_map(|target| match target {
             Predicate::Answered { since, to, .. } => Some(Time::ZERO + since.0..Time::ZERO + to.0),
             _ => None,

@@ -143,7 +143,7 @@ fn close_details_and_remove_stale_components(handle: &LabHandle) {
 fn on_frame(handle: &LabHandle, awake: bool) -> bool {
     let state = &handle.state;
     if awake {
-        state.judge_if_due();
+        state.check_challenge_if_due();
     }
     menus::follow_target(handle);
     let began = now_ms();

@@ -116,12 +116,12 @@ fn mount(figure: &HtmlElement) -> Result<MountedLab, JsValue> {
     // A click anywhere in the figure focuses it, which enables its shortcuts.
     figure.set_tab_index(-1);
     let _ = figure.set_attribute("data-mounted", "");
-    let room = StageSizeObserver::new(&handle);
+    let size_observer = StageSizeObserver::new(&handle);
     Ok(MountedLab {
         handle,
         _effects: effects,
         _listeners: listeners,
-        size_observer: room,
+        size_observer,
         visibility_observer: VisibilityObserver::new(figure),
     })
 }
@@ -130,10 +130,10 @@ impl VisibilityObserver {
     /// Off-screen labs sleep.
     fn new(figure: &HtmlElement) -> Self {
         let visible = Rc::new(Cell::new(true));
-        let told = Rc::clone(&visible);
+        let observer_visible = Rc::clone(&visible);
         let callback = Closure::<dyn Fn(js_sys::Array)>::new(move |entries: js_sys::Array| {
             if let Some(entry) = entries.iter().last().and_then(|e| e.dyn_into::<IntersectionObserverEntry>().ok()) {
-                told.set(entry.is_intersecting());
+                observer_visible.set(entry.is_intersecting());
                 frame::request_frame();
             }
         });

@@ -77,9 +77,9 @@ pub(super) fn set_translation(what: Option<&SvgTransform>, x: f32, y: f32) {
 }
 
 /// Sets a text node's value.
-pub(super) fn set_text(what: Option<&Node>, said: &str) {
+pub(super) fn set_text(what: Option<&Node>, content: &str) {
     if let Some(text) = what {
-        text.set_node_value(Some(said));
+        text.set_node_value(Some(content));
     }
 }
 

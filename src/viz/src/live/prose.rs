@@ -1,4 +1,4 @@
-//! Lab controls embedded in a lesson's text. `lesson`'s `prose_controls` generates their markup; this module keeps them
+//! Lab controls embedded in a lesson's text. The `course` crate generates their markup; this module keeps them
 //! in sync with the run and handles their input.
 
 use std::cell::RefCell;
@@ -148,10 +148,10 @@ fn update_setting_control(place: &Element, now: &Scenario) {
 /// Shows a slider's value beside it, or that the setting matches none of its stops.
 fn show_slider_value(slider: &Element, stop: Option<usize>) {
     let says = slider.get_attribute("data-says").unwrap_or_default();
-    let said = stop.and_then(|stop| says.split(',').nth(stop)).unwrap_or("(set elsewhere)");
-    let _ = slider.set_attribute("aria-valuetext", said);
+    let value_text = stop.and_then(|stop| says.split(',').nth(stop)).unwrap_or("(set elsewhere)");
+    let _ = slider.set_attribute("aria-valuetext", value_text);
     if let Some(beside) = slider.next_element_sibling() {
-        beside.set_text_content(Some(said));
+        beside.set_text_content(Some(value_text));
     }
 }
 
@@ -172,7 +172,7 @@ fn run_step(state: &LabState, code: &str, is_first: bool) -> bool {
         ("+", Some(span)) if is_first => state.skip_beyond_playback(span),
         ("+", Some(span)) => state.skip_ahead(span),
         ("!", span) => {
-            state.play_to(span.map(|span| (state.now() + span, state.lab().slowdown.min(slowdown_to_fit(span)))))
+            state.play_to(span.map(|span| (state.now() + span, state.lab().slowdown.min(slowdown_to_fit(span)))));
         }
         _ => return labs::decode_action(code).is_ok_and(|action| state.apply_action(action)),
     }

@@ -170,10 +170,10 @@ fn render_goal(state: &LabState, text: &str, mark: GoalState, finding: Option<&F
             @if icon_name.is_empty() { span.todo {} } @else { (icon::icon(icon_name)) }
             span { (words::render_caption(text)) }
             output { (note) }
-            @if let Some(Meter { current: got, target: wanted, .. }) = meter {
+            @if let Some(Meter { current, target, .. }) = meter {
                 svg.meter viewBox="0 0 100 4" preserveAspectRatio="none" aria-hidden="true" {
                     rect.meter-track width="100" height="1" y="3" {}
-                    rect.meter-done width=(Coord(got.min(wanted) as f32 / wanted.max(1) as f32 * 100.0)) height="4" {}
+                    rect.meter-done width=(Coord(current.min(target) as f32 / target.max(1) as f32 * 100.0)) height="4" {}
                 }
             }
         }
@@ -183,17 +183,17 @@ fn render_goal(state: &LabState, text: &str, mark: GoalState, finding: Option<&F
 fn goal_progress_text(state: &LabState, finding: &Finding) -> String {
     let has_ended = !state.missed_goal_texts().is_empty();
     let found = match finding.progress {
-        Some(Meter { current: got, target: wanted, unit: Unit::Micros }) if wanted < 1_000_000 => {
-            format!("{} of {} ms", got / 1_000, wanted / 1_000)
+        Some(Meter { current, target, unit: Unit::Micros }) if target < 1_000_000 => {
+            format!("{} of {} ms", current / 1_000, target / 1_000)
         }
-        Some(Meter { current: got, target: wanted, unit: Unit::Micros }) => {
+        Some(Meter { current, target, unit: Unit::Micros }) => {
             let tenths = |us: u64| format!("{}.{}", us / 1_000_000, us / 100_000 % 10);
-            format!("{} of {} s", tenths(got), tenths(wanted))
+            format!("{} of {} s", tenths(current), tenths(target))
         }
         // Any success at all reaches this goal, so there is nothing to count.
         Some(Meter { target: 1, unit: Unit::Percent, .. }) => return String::new(),
-        Some(Meter { current: got, target: wanted, unit: Unit::Percent }) => format!("{got} %, needs {wanted} %"),
-        Some(Meter { current: got, target: wanted, unit: Unit::Count }) => format!("{got} of {wanted}"),
+        Some(Meter { current, target, unit: Unit::Percent }) => format!("{current} %, needs {target} %"),
+        Some(Meter { current, target, unit: Unit::Count }) => format!("{current} of {target}"),
         None if finding.is_awaiting_event() => return if has_ended { "never happened" } else { "" }.to_owned(),
         None => {
             state.in_lesson_terms(&finding.description, &words::process_names(&state.snapshot.get_untracked().view))

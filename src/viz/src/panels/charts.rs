@@ -87,16 +87,16 @@ fn render_data_table(chart: &Chart) -> Markup {
 
 /// Draws each series' line style, name and value at `now`; only the largest if there are many.
 fn render_legend(chart: &Chart, now: Time) -> Markup {
-    let mut told: Vec<(usize, &Series, Option<i64>)> =
+    let mut legend_entries: Vec<(usize, &Series, Option<i64>)> =
         chart.series.iter().enumerate().map(|(nth, series)| (nth, series, value_at(series, now))).collect();
-    let bundle = told.len() > LINE_STYLE_COUNT;
+    let bundle = legend_entries.len() > LINE_STYLE_COUNT;
     if bundle {
-        told.sort_by_key(|(nth, _, value)| (core::cmp::Reverse(*value), *nth));
-        told.truncate(LEGEND_SERIES_MAX);
+        legend_entries.sort_by_key(|(nth, _, value)| (core::cmp::Reverse(*value), *nth));
+        legend_entries.truncate(LEGEND_SERIES_MAX);
     }
     html! {
         ul.chart-key {
-            @for (nth, series, value) in told {
+            @for (nth, series, value) in legend_entries {
                 li {
                     svg viewBox="0 0 22 8" aria-hidden="true" { path class={ "chart-line " (stroke_class(nth, bundle)) } d="M0 4H22" {} }
                     (series.name) " "

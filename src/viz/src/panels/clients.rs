@@ -28,14 +28,14 @@ const TICK_WIDTH_MAX: f32 = 7.0;
 /// Draws a lane for each client, and the availability strip.
 pub fn draw_client_lanes(state: &LabState) -> Markup {
     let snapshot = state.snapshot.get();
-    let judged = verdict::verdict_so_far(state, &snapshot);
-    html! { @for &(width, class) in chart_widths(state) { (draw_lanes_at_width(&snapshot, &state.lesson_text.stake.people, &judged, width, class)) } }
+    let consistency = verdict::verdict_so_far(state, &snapshot);
+    html! { @for &(width, class) in chart_widths(state) { (draw_lanes_at_width(&snapshot, &state.lesson_text.stake.people, &consistency, width, class)) } }
 }
 
 fn draw_lanes_at_width(
     snapshot: &Snapshot,
     people: &People,
-    judged: &ConsistencyVerdict,
+    consistency: &ConsistencyVerdict,
     width: ChartWidth,
     class: &str,
 ) -> Markup {
@@ -53,9 +53,9 @@ fn draw_lanes_at_width(
     html! {
         svg class={ "overview-svg clients-svg " (class) } translate="no" viewBox={ "0 0 " (Coord(width.px())) " " (Coord(foot + 32.0)) }
             role="img" aria-label="What the clients asked, and what came of it: told in words below" {
-            (judged.draw_conflict_window(axis, strip - 4.0))
+            (consistency.draw_conflict_window(axis, strip - 4.0))
             @for (i, client) in story.client_lanes.iter().enumerate() { (draw_client_lane(canvas, client, FIRST_LANE_Y + LANE_HEIGHT * i as f32, axis, story.simulated_until)) }
-            (judged.draw_conflicting_ops(story, axis, snapshot.view.at))
+            (consistency.draw_conflicting_ops(story, axis, snapshot.view.at))
             (availability::draw_availability_strip(canvas, snapshot, axis, strip))
             (canvas.finish(&mut AnchorMemory::default()))
             (draw_future_overlay(axis, snapshot.view.at, foot))

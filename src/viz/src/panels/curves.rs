@@ -43,19 +43,19 @@ fn render_small_chart(chart: &Chart, span: Time, now: Time) -> Markup {
     let most = round_up_to_nice(most.max(limit.map_or(0, |limit| limit.value)));
     let plot =
         Plot::new(Rect::between(Point::default(), point(VIEWBOX_WIDTH, VIEWBOX_HEIGHT)), span.0 as f32, most as f32);
-    let told = SERIES_SHOWN
+    let shown_series = SERIES_SHOWN
         .iter()
         .filter_map(|(metric, words)| Some((*words, chart.series.iter().find(|one| one.metric == Some(*metric))?)));
     html! {
         div.curve role="img" aria-label={ (chart.title) ", " (chart.unit) } {
             p.curve-says {
-                @for (nth, (words, series)) in told.clone().enumerate() {
+                @for (nth, (words, series)) in shown_series.clone().enumerate() {
                     span.is-second[nth > 0].is-filled[series.kind == SeriesKind::Area] { (words) " " b { (recent_value(series, now).map_or_else(|| "–".to_owned(), |value| format_value(value, chart.decimal_places))) } " " (chart.unit) }
                 }
             }
             @if has_points { span.curve-top { (format_value(most, chart.decimal_places)) } } @else { span.curve-top.is-empty { (chart.unit.replace("a second", "req/s")) } }
             svg viewBox={ "0 0 " (VIEWBOX_WIDTH as u32) " " (VIEWBOX_HEIGHT as u32) } preserveAspectRatio="none" aria-hidden="true" {
-                @for (nth, (_, series)) in told.enumerate() { (draw_series(series, nth, plot)) }
+                @for (nth, (_, series)) in shown_series.enumerate() { (draw_series(series, nth, plot)) }
                 @if let Some(limit) = limit {
                     @let y = plot.y.at(limit.value as f32);
                     line.curve-limit x1="0" x2=(VIEWBOX_WIDTH as u32) y1=(y as i32) y2=(y as i32) {}

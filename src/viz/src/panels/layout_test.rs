@@ -74,7 +74,7 @@ fn each_history_is_legible() {
         if let Some(name) = name {
             name.clone_into(&mut exercise.processes[0]);
         }
-        let verdicts = &Verdicts::judge(exercise, &exercise.operations);
+        let verdicts = &Verdicts::check(exercise, &exercise.operations);
         let picture =
             HistoryPicture { exercise, operations: &exercise.operations, verdicts, selected: None, is_editable: true };
         for width in [PictureWidth::Column, PictureWidth::BesideAnswers, PictureWidth::Narrow] {

@@ -64,8 +64,8 @@ const MARKS: [(&str, SymbolMeaning); 15] = [
 ];
 
 /// Returns a mark as a lab's scene draws it, if that differs.
-fn symbol_in_scene(means: &SymbolMeaning, state: &LabState) -> Option<&'static str> {
-    match means {
+fn symbol_in_scene(meaning: &SymbolMeaning, state: &LabState) -> Option<&'static str> {
+    match meaning {
         SymbolMeaning::Its(NodeMark::HeavyRing) if !state.lesson_text.stake.has_scene() => {
             Some("<circle class='is-solid' r='12'/>")
         }
@@ -83,21 +83,21 @@ pub fn render_legend(state: &LabState) -> Markup {
         (NodeKind::Database, cylinder_path(Rect::around(Point::default(), 11.0, 12.0), 3.5), "a database"),
         (NodeKind::Queue, pipe_path(Rect::around(Point::default(), 15.0, 7.0), true), "a queue"),
     ];
-    let entry = |mark: Markup, means: &str| html! { li { svg viewBox="-18 -18 36 36" width="28" height="28" aria-hidden="true" { (mark) } span { (means) } } };
-    let its = |mark: NodeMark| protocol.legend().iter().find(|(other, _)| *other == mark).map(|(_, means)| *means);
-    let said = |means: &SymbolMeaning| match means {
+    let entry = |mark: Markup, meaning: &str| html! { li { svg viewBox="-18 -18 36 36" width="28" height="28" aria-hidden="true" { (mark) } span { (meaning) } } };
+    let its = |mark: NodeMark| protocol.legend().iter().find(|(other, _)| *other == mark).map(|(_, meaning)| *meaning);
+    let describe = |meaning: &SymbolMeaning| match meaning {
         SymbolMeaning::Its(NodeMark::CountdownTicks) if has_rows(state.lab()) => None,
         SymbolMeaning::Its(mark) => its(*mark),
-        SymbolMeaning::Always(means) => Some(*means),
+        SymbolMeaning::Always(meaning) => Some(*meaning),
     };
     html! {
         h3 { "What the marks mean" }
         ul {
-            @for (kind, d, means) in stores {
-                @if snapshot.view.nodes.iter().any(|node| node.kind == kind) { (entry(html! { path d=(d) stroke-width="2" {} }, means)) }
+            @for (kind, d, meaning) in stores {
+                @if snapshot.view.nodes.iter().any(|node| node.kind == kind) { (entry(html! { path d=(d) stroke-width="2" {} }, meaning)) }
             }
-            @for (mark, means) in MARKS.iter().filter_map(|(mark, means)| Some((symbol_in_scene(means, state).unwrap_or(mark), said(means)?))) {
-                (entry(PreEscaped(mark.to_owned()), means))
+            @for (mark, meaning) in MARKS.iter().filter_map(|(mark, meaning)| Some((symbol_in_scene(meaning, state).unwrap_or(mark), describe(meaning)?))) {
+                (entry(PreEscaped(mark.to_owned()), meaning))
             }
         }
         p.quiet { @if let Some(colour) = its(NodeMark::EpochColour) { (colour) " " } "Red marks a fault." }

@@ -94,18 +94,18 @@ impl LabState {
     /// Announces the events between two snapshots: all when stepping, and during playback the most important ones, as
     /// fast as they can be spoken ([`SpeechQueue`]). An invariant violation is announced immediately, and only once.
     pub(crate) fn announce_new_events(&self, old: &Snapshot, new: &Snapshot) {
-        let told = self.extensions.get_or_default::<Announcer>();
+        let announcer = self.extensions.get_or_default::<Announcer>();
         let last = new.recent_events.last();
         let noted = last.map(|e| (e.id, new.branch));
-        if noted.is_some() && (told.last_event.get_untracked() != noted || old.end != new.end) {
-            told.last_event.set(noted);
+        if noted.is_some() && (announcer.last_event.get_untracked() != noted || old.end != new.end) {
+            announcer.last_event.set(noted);
         }
         let fresh = old.branch != new.branch || old.recent_events.last().map(|e| e.id) != last.map(|e| e.id);
         // A reader's action adds events without advancing time. Rewinding is silent.
         let (was, is) = (old.view.at, new.view.at);
         let playing = self.playing.get_untracked();
         // When the reader pauses, flush the pending line.
-        let held = if playing { None } else { told.speech_queue.take().pending_line };
+        let held = if playing { None } else { announcer.speech_queue.take().pending_line };
         if new.branch == old.branch && (is < was || (is == was && !fresh)) {
             // A lab that pauses itself rewinds a little, to the exact moment.
             if let Some((_, line, _)) = held {
@@ -119,7 +119,7 @@ impl LabState {
             return;
         }
         let line = if playing {
-            told.speech_queue.borrow_mut().enqueue_and_take_due(
+            announcer.speech_queue.borrow_mut().enqueue_and_take_due(
                 &new.view,
                 most_important_event(old, new),
                 is >= new.end,

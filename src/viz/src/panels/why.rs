@@ -13,12 +13,12 @@ use crate::stage::words;
 fn render_cause_item(state: &LabState, step: &CauseStep, names: &[String]) -> Markup {
     let e = &step.event;
     let fault = matches!(e.kind, EventKind::Fault | EventKind::Violation);
-    let said = state.in_lesson_terms(&e.text, names);
-    let text = words::render_with_styled_names(&said, names);
+    let plain_text = state.in_lesson_terms(&e.text, names);
+    let text = words::render_with_styled_names(&plain_text, names);
     html! {
         li.is-fault[fault] {
             span { @if fault { b { (text) } } @else { (text) } }
-            button.moment type="button" data-do="cause" data-us=(e.at.0) data-cause=(e.id.0) aria-label={ "Go to " (state.format_time(e.at)) ": " (said) } {
+            button.moment type="button" data-do="cause" data-us=(e.at.0) data-cause=(e.id.0) aria-label={ "Go to " (state.format_time(e.at)) ": " (plain_text) } {
                 (state.format_time(e.at))
             }
         }

@@ -188,28 +188,28 @@ impl IdMap<'_> {
             }
             Action::HealAll => Some(()),
             Action::Shape { from, to, .. } => self.remap_link_ends(from, to),
-            Action::DropMessage(pick)
-            | Action::DuplicateMessage(pick)
-            | Action::DelayMessage { selector: pick, .. } => {
-                match pick {
+            Action::DropMessage(selector)
+            | Action::DuplicateMessage(selector)
+            | Action::DelayMessage { selector, .. } => {
+                match selector {
                     // Message ids change when the processes do.
                     MessageSelector::Id(_) => None,
                     MessageSelector::Matching { from, to, .. } => self.remap_link_ends(from, to),
                 }
             }
             Action::Request { to, op: Op::Admin(admin) } => self.remap_target(to).and(self.remap_admin_op(admin)),
-            Action::Isolate(who)
-            | Action::Crash(who)
-            | Action::Restart(who)
-            | Action::Wipe(who)
-            | Action::Pause(who)
-            | Action::Resume(who)
-            | Action::Request { to: who, .. }
-            | Action::CrashTorn { target: who, .. }
-            | Action::SetFsync { target: who, .. }
-            | Action::Slow { target: who, .. }
-            | Action::SetClock { target: who, .. }
-            | Action::Expire { target: who, .. } => self.remap_target(who),
+            Action::Isolate(target)
+            | Action::Crash(target)
+            | Action::Restart(target)
+            | Action::Wipe(target)
+            | Action::Pause(target)
+            | Action::Resume(target)
+            | Action::Request { to: target, .. }
+            | Action::CrashTorn { target, .. }
+            | Action::SetFsync { target, .. }
+            | Action::Slow { target, .. }
+            | Action::SetClock { target, .. }
+            | Action::Expire { target, .. } => self.remap_target(target),
         }
     }
 

@@ -248,11 +248,11 @@ fn the_sentence_names_what_differs_from_the_start() {
         (|all| all.clients[0].op_interval = None, "One client sends requests only when asked."),
         (|all| *all = with_client_count(all, 0, None).unwrap().scenario, "There are no clients."),
     ];
-    for (change, said) in cases {
+    for (change, expected) in cases {
         let mut scenario = start().scenario;
         change(&mut scenario);
         let caption = Sentence::of(&scenario, &start()).caption();
-        assert!(caption.contains(said), "{caption}");
+        assert!(caption.contains(expected), "{caption}");
     }
 }
 

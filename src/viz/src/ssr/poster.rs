@@ -69,7 +69,7 @@ mod tests {
     }
 
     #[test]
-    fn a_poster_is_the_whole_plate_shows_the_cut_and_holds_the_lab() {
+    fn a_poster_is_a_complete_figure_that_shows_the_cut_and_holds_the_lab() {
         for size in SIZES {
             let lab = two_leaders_lab(size);
             let html = render_poster(

@@ -43,7 +43,7 @@ pub(crate) fn render_business_impact(state: &LabState) -> Markup {
                 @for (words, one) in counted { (render_tally(words, *one, worth)) }
             }
             @let is_scaled = worth > 1 && stake.tallies.len() <= TALLIES_MAX;
-            @let period = state.judged_period().filter(|_| !stake.tallies.is_empty());
+            @let period = state.challenge_period().filter(|_| !stake.tallies.is_empty());
             @let period = period.map(|it| [it.start, it.end].map(|at| format_span(at.since(Time::ZERO))));
             @if is_scaled || period.is_some() {
                 small {
@@ -78,7 +78,7 @@ pub(super) fn are_tallies_in_scene(state: &LabState) -> bool {
         && stake.inventory.is_none()
         && stake.ledger.is_none()
         && state.snapshot.get().view.nodes.iter().any(|node| node.is_hidden_while_healthy)
-        && state.judged_period().is_none()
+        && state.challenge_period().is_none()
 }
 
 /// Returns the power of ten that one mark must represent for every count to fit.
@@ -317,10 +317,10 @@ const fn discrepancy_suffix(row: &LedgerRow) -> &'static str {
 // The strip as text.
 
 fn business_impact_text(stake: &Stake, now: &BusinessImpact, names: &[String]) -> String {
-    let mut said: Vec<String> = Vec::new();
+    let mut sentences: Vec<String> = Vec::new();
     for (words, one) in stake.tallies.iter().zip(&now.outcome_counts) {
         let (yes, no) = (one.succeeded, one.refused_or_failed + one.timed_out);
-        said.push(format!("{}: {yes}. {}: {no}.", words.accepted_label, unsuccessful_label(words, *one)));
+        sentences.push(format!("{}: {yes}. {}: {no}.", words.accepted_label, unsuccessful_label(words, *one)));
     }
     if let Some(words) = &stake.inventory {
         for side in &now.stock_per_partition {
@@ -329,11 +329,11 @@ fn business_impact_text(stake: &Stake, now: &BusinessImpact, names: &[String]) -
             let owed =
                 if side.oversold > 0 { format!(", and {} that never existed", side.oversold) } else { String::new() };
             let there = format_signed(side.net_stock());
-            said.push(
+            sentences.push(
                 format!("{who} {there} {}, {} sold{owed}.", words.items_label, side.sold).trim_start().to_owned(),
             );
         }
-        said.extend(
+        sentences.extend(
             unnoticed_oversold_count(now).map(|excess| format!("{} sold in all, {excess} too many.", now.items_sold)),
         );
     }
@@ -343,10 +343,10 @@ fn business_impact_text(stake: &Stake, now: &BusinessImpact, names: &[String]) -
             (&words.recorded_heading, &now.ledger.recorded_by_servers),
         ] {
             let again = if rows.iter().any(|row| row.is_duplicate) { ", one amount twice" } else { "" };
-            said.push(format!("{title}: {}{again}.", format_signed(amounts_total(words, rows))));
+            sentences.push(format!("{title}: {}{again}.", format_signed(amounts_total(words, rows))));
         }
     }
-    said.join(" ").replace('*', "")
+    sentences.join(" ").replace('*', "")
 }
 
 #[cfg(test)]

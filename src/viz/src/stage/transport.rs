@@ -40,11 +40,11 @@ pub(crate) fn render_speed_select(state: &LabState) -> Markup {
 /// Draws the latest notice, or else the latest event, in the lesson's narration or in generic wording. It is empty
 /// while the code that describes events is loading.
 pub(crate) fn render_status_line(state: &LabState) -> Markup {
-    let said = state.notice.get();
+    let notice = state.notice.get();
     let snapshot = state.snapshot.get();
     let names = words::process_names(&snapshot.view);
-    if !said.is_empty() && said != REPLAYED_NOTICE && said != PASSED_NOTICE {
-        return html! { (state.in_lesson_terms(&said, &names)) };
+    if !notice.is_empty() && notice != REPLAYED_NOTICE && notice != PASSED_NOTICE {
+        return html! { (state.in_lesson_terms(&notice, &names)) };
     }
     if !state.playing.get()
         && let Some(verdict) = render_failure_verdict(state)
@@ -54,14 +54,14 @@ pub(crate) fn render_status_line(state: &LabState) -> Markup {
     let headline = state.headline(snapshot.view.at);
     let outcome = state.experiment_outcome.borrow().clone().filter(|outcome| outcome.at == snapshot.view.at);
     let broken = headline.as_ref().and_then(|headline| headline.violated_invariant).filter(|_| outcome.is_none());
-    let told = state
+    let sentence = state
         .lesson_sentence_at(snapshot.view.at)
-        .filter(|told| broken.is_none() || headline.as_ref().is_some_and(|headline| headline.at <= told.at));
-    let lessons = outcome.as_ref().or(told);
+        .filter(|sentence| broken.is_none() || headline.as_ref().is_some_and(|headline| headline.at <= sentence.at));
+    let lessons = outcome.as_ref().or(sentence);
     let reached =
-        state.last_reached_goal_text().filter(|_| said == PASSED_NOTICE && broken.is_none() && outcome.is_none());
+        state.last_reached_goal_text().filter(|_| notice == PASSED_NOTICE && broken.is_none() && outcome.is_none());
     let asks = state
-        .event_to_explain(lessons.filter(|said| broken.is_none() || !said.why.is_empty()))
+        .event_to_explain(lessons.filter(|sentence| broken.is_none() || !sentence.why.is_empty()))
         .filter(|_| reached.is_none());
     let waits = outcome.is_none()
         && !state.playing.get()
@@ -70,11 +70,11 @@ pub(crate) fn render_status_line(state: &LabState) -> Markup {
     let say = |text: &str| words::render_narration(state, text, &names);
     let last = snapshot.recent_events.last();
     html! {
-        @if let Some(promise) = broken.filter(|_| said != PASSED_NOTICE) { span.broken { "Broken promise: " (state.in_lesson_terms(promise, &names)) "." } " " } @else if !said.is_empty() { b { (said) } " " }
+        @if let Some(promise) = broken.filter(|_| notice != PASSED_NOTICE) { span.broken { "Broken promise: " (state.in_lesson_terms(promise, &names)) "." } " " } @else if !notice.is_empty() { b { (notice) } " " }
         @if let Some(goal) = reached {
             "Goal reached: " (words::render_caption(goal)) "."
-        } @else if let Some(told) = lessons {
-            (words::render_caption(&told.text))
+        } @else if let Some(sentence) = lessons {
+            (words::render_caption(&sentence.text))
         } @else if let Some(headline) = &headline {
             (say(&headline.text))
         } @else if last.is_some_and(|last| last.text.is_empty()) {

@@ -124,11 +124,11 @@ pub(crate) fn describe_view(view: &View) -> Vec<String> {
         pluralize(all.len() as u64, "node", "nodes"),
         leaders_text(view)
     );
-    let mut said = vec![there.trim_end().to_owned()];
+    let mut sentences = vec![there.trim_end().to_owned()];
     for c in &view.cuts {
         let by = if c.author == Initiator::Reader { "you cut" } else { "the lesson cut" };
         let sides: Vec<String> = c.sides.iter().map(|s| member_names(&names, s)).collect();
-        said.push(format!(
+        sentences.push(format!(
             "At {} ms {by} {}. {} in one direction each are still severed.",
             whole_ms(c.since),
             sides.join(" from "),
@@ -138,19 +138,23 @@ pub(crate) fn describe_view(view: &View) -> Vec<String> {
     let parts = connected_components(view);
     if parts.len() > 1 {
         let sides: Vec<String> = parts.iter().map(|s| member_names(&names, s)).collect();
-        said.push(format!("The network is in {} pieces: {}.", parts.len(), sides.join("; ")));
+        sentences.push(format!("The network is in {} pieces: {}.", parts.len(), sides.join("; ")));
     }
-    said.extend(view.nodes.iter().filter(|n| !n.hidden).map(|n| {
+    sentences.extend(view.nodes.iter().filter(|n| !n.hidden).map(|n| {
         let timer = n.election_timer.filter(|_| n.heartbeat_timer.is_none() && n.status == Status::Up);
         let waits = timer.map(|t| format!(" Its timer runs out in {} ms.", t.fires_at.since(view.at).0 / 1_000));
         format!("{}{}", node_accessible_name(n, view.epoch_word), waits.unwrap_or_default())
     }));
     for c in view.clients.iter().filter(|c| c.pending_op.is_some()) {
         if let Some((op, since)) = &c.pending_op {
-            said.push(format!("Client {} has waited {} ms for {op}.", c.name, view.at.since(*since).0 / 1_000));
+            sentences.push(format!("Client {} has waited {} ms for {op}.", c.name, view.at.since(*since).0 / 1_000));
         }
     }
-    said.push(if view.message_streams.is_empty() { messages_in_flight_text(view) } else { streams_text(view, &names) });
+    sentences.push(if view.message_streams.is_empty() {
+        messages_in_flight_text(view)
+    } else {
+        streams_text(view, &names)
+    });
     let broken: Vec<String> = view
         .invariants
         .iter()
@@ -159,10 +163,10 @@ pub(crate) fn describe_view(view: &View) -> Vec<String> {
         })
         .collect();
     match (broken.is_empty(), view.invariants.is_empty()) {
-        (true, false) => said.push("No promise is broken.".to_owned()),
-        _ => said.extend(broken),
+        (true, false) => sentences.push("No promise is broken.".to_owned()),
+        _ => sentences.extend(broken),
     }
-    said
+    sentences
 }
 
 /// `Messages a second: from c1 to A 280 (call), from A to c1 276 (answer).`

@@ -30,7 +30,7 @@ pub(super) fn check_live_writes<'a>(scenario: &Scenario, steps: impl Iterator<It
             }
             continue;
         };
-        let listed_values: Vec<&str> = live_setting.allowed_values.split(',').collect();
+        let listed_values: Vec<&str> = live_setting.menu_values.split(',').collect();
         let same_name = all_settings.iter().find(|setting| setting.key.rsplit('.').next() == key.rsplit('/').next());
         if let Err(help) = validate_live_value(value, &listed_values, same_name.map(|setting| &setting.dial)) {
             location.error(format!("`{key}` can't be `{value}`"), help);

@@ -60,7 +60,7 @@ fn a_timeout_reported_as_a_failure_may_still_commit() {
 fn a_mixed_up_result_acknowledges_a_lost_order() {
     // Ann's statement is delayed, so its result arrives while Bob's order has the connection. Bob's statement is lost.
     let statement =
-        |nth| MessageSelector::Matching { kind: Some("statement".to_owned()), from: None, to: None, index: nth };
+        |index| MessageSelector::Matching { kind: Some("statement".to_owned()), from: None, to: None, index };
     let held = Action::DelayMessage { selector: statement(0), delay: Span::from_millis(210) };
     let config = AppConfig { connection_pool_size: 1, database_timeout: Span::from_millis(180), ..without_retries() };
     let faults = [(115, held), (295, Action::DropMessage(statement(1)))];

@@ -152,7 +152,7 @@ impl<'a> Silence<'_, 'a> {
         message_matches: impl Fn(&Message, ProcessId, ProcessId) -> bool,
     ) -> Option<EventId> {
         let lost = |event: &&Event| match &event.kind {
-            Kind::Dropped { sent, reason: loss, .. } => loss_matches(*loss) && self.sent(*sent, &message_matches),
+            Kind::Dropped { sent, reason, .. } => loss_matches(*reason) && self.sent(*sent, &message_matches),
             _ => false,
         };
         self.past.events_since(self.since, self.fired).find(lost).map(|event| event.id)

@@ -220,11 +220,11 @@ impl Replica {
     fn hold(&mut self, version: &Arc<Version>, ctx: &mut Ctx<'_>) -> WriteResolution {
         let resolution = resolve(self.disk.store.versions_of_key(&version.key), version, &self.config);
         // After a wipe, peers may send back this replica's earlier writes.
-        let own = version.origin_replica == self.id
+        let is_local_write = version.origin_replica == self.id
             && self.disk.is_intact_or_rebuilt
             && version.seq > self.disk.last_own_seq();
         let kept_versions = resolution.kept_versions.clone();
-        self.write(DiskWrite::StoreVersion { version: Arc::clone(version), kept_versions, is_local_write: own }, ctx);
+        self.write(DiskWrite::StoreVersion { version: Arc::clone(version), kept_versions, is_local_write }, ctx);
         self.last_step_record.write_resolutions.push(resolution.clone());
         resolution
     }

@@ -155,7 +155,7 @@ fn writes(by: StampKind, mut number: u64) -> Vec<Arc<Version>> {
     let mut pasts = [0; 3].map(|_| CausalHistory::empty(3));
     let mut made: Vec<Arc<Version>> = Vec::new();
     let mut numbers = [0; 3];
-    for nth in 0..5 {
+    for seq in 0..5 {
         let who = usize::try_from(draw(3)).unwrap();
         let (id, wall) = (ProcessId(u8::try_from(who).unwrap()), i64::try_from(draw(4)).unwrap());
         if draw(2) == 0
@@ -170,9 +170,9 @@ fn writes(by: StampKind, mut number: u64) -> Vec<Arc<Version>> {
         made.push(Arc::new(Version {
             origin_replica: id,
             seq: numbers[who],
-            op_id: OpId { client: ProcessId(3), seq: nth },
+            op_id: OpId { client: ProcessId(3), seq },
             key: "x".to_owned(),
-            value: Some(nth.to_string()),
+            value: Some(seq.to_string()),
             stamp: clocks[who].latest_stamp.clone(),
             causal_history: pasts[who].clone(),
         }));

@@ -94,12 +94,18 @@ impl Describe for Clocks {
             Violation::CausallyLaterWriteLost { replica, later, earlier } => {
                 format!("at {}, {} loses to {}, which happened before it", name(replica), of(later), of(earlier))
             }
-            Violation::StampNotIncreasing { process, earlier_process: after, earlier, later } if process == after => {
+            Violation::StampNotIncreasing { process, earlier_process, earlier, later }
+                if process == earlier_process =>
+            {
                 let earlier = if earlier == later { "the same".to_owned() } else { earlier.to_string() };
                 format!("{} has stamp {later}, and had {earlier} before", name(process))
             }
-            Violation::StampNotIncreasing { process, earlier_process: after, earlier, later } => {
-                format!("{} has stamp {later} when it receives what {} sent with {earlier}", name(process), name(after))
+            Violation::StampNotIncreasing { process, earlier_process, earlier, later } => {
+                format!(
+                    "{} has stamp {later} when it receives what {} sent with {earlier}",
+                    name(process),
+                    name(earlier_process)
+                )
             }
             Violation::VectorOrderNotCausal { lower, higher } => {
                 format!("{} is lower than {}, and did not happen before it", of(lower), of(higher))
@@ -107,8 +113,12 @@ impl Describe for Clocks {
             Violation::ConcurrentWriteLost { replica, lost, kept } => {
                 format!("at {}, {} is gone for {}, which did not happen after it", name(replica), of(lost), of(kept))
             }
-            Violation::HybridStampDrifted { process: who, stamp, wall_clock_us } => {
-                format!("{} makes stamp {stamp} when its wall clock shows {}", name(who), Stamp::Wall(*wall_clock_us))
+            Violation::HybridStampDrifted { process, stamp, wall_clock_us } => {
+                format!(
+                    "{} makes stamp {stamp} when its wall clock shows {}",
+                    name(process),
+                    Stamp::Wall(*wall_clock_us)
+                )
             }
             Violation::ReplicasDiverged { first, second, key } => {
                 format!("{} and {} have taken in the same writes, and differ in {key}", name(first), name(second))

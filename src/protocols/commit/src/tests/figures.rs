@@ -39,8 +39,8 @@ impl Replay {
                 }
             }
             EventKind::Wiped { .. } => (next, at) = (Halves::new(), self.crashed_at),
-            EventKind::FsyncSet { is_lying: lies, .. } => {
-                self.fsync_lies = lies;
+            EventKind::FsyncSet { is_lying, .. } => {
+                self.fsync_lies = is_lying;
                 return;
             }
             _ => return,

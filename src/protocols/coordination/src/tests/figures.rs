@@ -56,7 +56,7 @@ fn payouts_are_counted_as_the_trace_has_them() {
                     (paid, balance) = (paid + PAYOUT, new_balance);
                 }
                 EventKind::Sent { .. } if !fsync_lies => on_disk = balance,
-                EventKind::FsyncSet { is_lying: lies, .. } => fsync_lies = lies,
+                EventKind::FsyncSet { is_lying, .. } => fsync_lies = is_lying,
                 EventKind::Crashed { .. } => balance = on_disk,
                 EventKind::Wiped { .. } => (balance, on_disk) = (OPENING_BALANCE, OPENING_BALANCE),
                 _ => {}

@@ -130,8 +130,8 @@ impl Client {
                 self.pool.joined_node_count(),
                 self.pool.unhealthy_count(),
             ];
-            let [called, of, unhealthy] = counts.map(|count| u32::try_from(count).unwrap_or(u32::MAX));
-            ctx.note(Note::NodesInRotationChanged { in_rotation: called, pool_size: of, unhealthy });
+            let [in_rotation, pool_size, unhealthy] = counts.map(|count| u32::try_from(count).unwrap_or(u32::MAX));
+            ctx.note(Note::NodesInRotationChanged { in_rotation, pool_size, unhealthy });
         }
     }
 

@@ -26,7 +26,7 @@ impl RequestAudit {
     pub(super) fn observe(
         &mut self,
         at: Time,
-        who: ProcessId,
+        process: ProcessId,
         client: &Client,
         meters: &mut Meters,
         violations: &mut Vec<Violation>,
@@ -49,21 +49,21 @@ impl RequestAudit {
                         self.ended_us += at.since(since).0;
                         meters.ended(at, at.since(since), failure);
                     }
-                    None => violations.push(Violation::RequestEndedTwice { client: who, request_seq }),
+                    None => violations.push(Violation::RequestEndedTwice { client: process, request_seq }),
                 },
             }
         }
         meters.in_system(before, client.in_flight());
         let RequestStats { offered, answered, refused_or_failed, timed_out } = client.stats;
         let ended = u64::from(answered) + u64::from(refused_or_failed) + u64::from(timed_out);
-        let (begun, in_flight) = (u64::from(offered), u64::from(client.in_flight()));
-        if begun != ended + in_flight {
-            violations.push(Violation::RequestsUnaccountedFor { process: who, started: begun, ended, in_flight });
+        let (started, in_flight) = (u64::from(offered), u64::from(client.in_flight()));
+        if started != ended + in_flight {
+            violations.push(Violation::RequestsUnaccountedFor { process, started, ended, in_flight });
         }
         let sojourn_time_sum = self.ended_us + (self.open.len() as u64 * at.0).saturating_sub(self.since);
         if self.integral != sojourn_time_sum {
             violations.push(Violation::LittlesLawMismatch {
-                client: who,
+                client: process,
                 in_flight_integral: self.integral,
                 sojourn_time_sum,
             });

@@ -2,8 +2,8 @@
 
 use model::chart::{METRICS_WINDOW, MOVING_AVERAGE_WINDOWS, WindowCounts};
 use model::headline::{
-    CompletedOp, Headline, NO_FAILURES_HEADLINE, Narrate, Narration, NarrationContext, format_span,
-    latest_fault_repair, narrate_completion,
+    CompletedOp, Headline, NO_FAILURES_HEADLINE, Narrate, Narration, NarrationContext, format_span, latest_heal,
+    narrate_completion,
 };
 use model::op::{Op, Outcome};
 use model::system::System as _;
@@ -49,8 +49,8 @@ impl Narrate for Load {
             {
                 Narration::turning_point(format!("{me} gets all its answers again, although some may be late."))
             }
-            Note::CallsRecovered { .. } => Narration::turning_point(match latest_fault_repair(scene, event) {
-                Some((repair, _)) => format!("{repair}, and {me} gets its answers in time."),
+            Note::CallsRecovered { .. } => Narration::turning_point(match latest_heal(scene, event) {
+                Some((heal, _)) => format!("{heal}, and {me} gets its answers in time."),
                 None => format!("{me} gets its answers in time again."),
             }),
             Note::RetryBudgetExhausted => {

@@ -111,9 +111,11 @@ impl Describe for Load {
     fn describe_violation(names: &Names, violation: &Violation) -> String {
         let name = |id: ProcessId| names.of(id);
         match *violation {
-            Violation::RequestsUnaccountedFor { process: who, started, ended, in_flight } => {
-                let who = name(who);
-                format!("{started} requests have begun at {who}, {ended} have ended there, and {in_flight} are there")
+            Violation::RequestsUnaccountedFor { process, started, ended, in_flight } => {
+                let process = name(process);
+                format!(
+                    "{started} requests have begun at {process}, {ended} have ended there, and {in_flight} are there"
+                )
             }
             Violation::LittlesLawMismatch { client, in_flight_integral: integral, sojourn_time_sum: sojourns } => {
                 format!(

@@ -165,8 +165,8 @@ fn blocked_consumer<'a>(
     let since = redelivery.at - scene.protocol.code.config.redelivery_timeout;
     let recent = || scene.past.events_since(since, redelivery);
     let undelivered = recent().find(|event| match event.kind {
-        Kind::Dropped { from, to, reason: loss, .. } => {
-            from == consumer || (to == consumer && matches!(loss, DropReason::SentIntoCut | DropReason::CutInFlight))
+        Kind::Dropped { from, to, reason, .. } => {
+            from == consumer || (to == consumer && matches!(reason, DropReason::SentIntoCut | DropReason::CutInFlight))
         }
         Kind::Queued { from, .. } => from == consumer,
         _ => false,

@@ -188,27 +188,26 @@ impl Server {
 impl Server {
     /// Sends a slot's request, with a hint if a put goes to a fallback (§4.6). The coordinator serves its own locally.
     fn ask(&mut self, request: &mut PendingRequest, nth: usize, ctx: &mut Ctx<'_>) {
-        let ExpectedResponse { intended_replica: replica, last_server_asked: asked, .. } =
-            request.expected_responses[nth];
-        let hint = (asked != replica).then_some(replica);
+        let ExpectedResponse { intended_replica: replica, last_server_asked, .. } = request.expected_responses[nth];
+        let hint = (last_server_asked != replica).then_some(replica);
         let (id, attempt, key) = (request.op_id, request.attempt_started_at, &request.key);
-        match (&mut request.kind, asked == self.id) {
+        match (&mut request.kind, last_server_asked == self.id) {
             (RequestKind::Put(version), true) => {
                 let version = Arc::clone(version);
                 self.local_put(key, &version, hint, self.id, ctx);
-                request.expected_responses[nth].answered_by = Some(asked);
+                request.expected_responses[nth].answered_by = Some(last_server_asked);
             }
             (RequestKind::Put(version), false) => {
                 let message =
                     Message::ReplicaWrite { id, attempt, key: key.clone(), version: Arc::clone(version), hint };
-                ctx.fsync_and_send(asked, message);
+                ctx.fsync_and_send(last_server_asked, message);
             }
             (RequestKind::Get(answers), true) => {
-                answers.push((asked, Arc::new(self.local_get(key))));
-                request.expected_responses[nth].answered_by = Some(asked);
+                answers.push((last_server_asked, Arc::new(self.local_get(key))));
+                request.expected_responses[nth].answered_by = Some(last_server_asked);
             }
             (RequestKind::Get(_), false) => {
-                ctx.fsync_and_send(asked, Message::ReplicaRead { id, attempt, key: key.clone() });
+                ctx.fsync_and_send(last_server_asked, Message::ReplicaRead { id, attempt, key: key.clone() });
             }
         }
     }

@@ -66,8 +66,8 @@ fn notes() -> Vec<Note> {
     for (ranges, level) in [(1, 0), (1, 2), (3, 4)] {
         notes.push(Note::MerkleRangesDiffer { peer: B, range_count: ranges, level });
     }
-    for (keys, wants_reply) in [(0, true), (1, true), (2, false)] {
-        notes.push(Note::DifferingRangesSent { to: B, key_count: keys, wants_reply });
+    for (key_count, wants_reply) in [(0, true), (1, true), (2, false)] {
+        notes.push(Note::DifferingRangesSent { to: B, key_count, wants_reply });
     }
     let cas = Op::Cas { key: key(), expected: None, value: "1".to_owned() };
     notes.extend([

@@ -98,8 +98,8 @@ impl RoleHandler<RaftProcess> for Server {
         }
         match message {
             Message::RequestPreVote { term, last_log } => self.on_request_pre_vote(from, term, last_log, ctx),
-            Message::PreVoteResponse { proposed_term: asked, granted, .. } => {
-                self.on_pre_vote(from, asked, granted, ctx);
+            Message::PreVoteResponse { proposed_term, granted, .. } => {
+                self.on_pre_vote(from, proposed_term, granted, ctx);
             }
             Message::RequestVote { term, last_log, is_leader_transfer } => {
                 self.on_request_vote(from, term, last_log, is_leader_transfer, ctx);

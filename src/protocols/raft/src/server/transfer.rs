@@ -63,9 +63,9 @@ impl Server {
     pub(super) fn abort_transfer_unless_in(&mut self, voters: Members, ctx: &mut Ctx<'_>) {
         let Some(leadership) = self.leadership_mut() else { return };
         if let Some(transfer) = leadership.leader_transfer.take_if(|transfer| !voters.contains(transfer.target)) {
-            let what = Admin::TransferLeader(transfer.target);
+            let command = Admin::TransferLeader(transfer.target);
             ctx.cancel_timer(Timer::LeaderTransferTimeout);
-            ctx.note(Note::RefusesAdminRequest { command: what, why: AdminRefusalReason::TargetNotVoter });
+            ctx.note(Note::RefusesAdminRequest { command, why: AdminRefusalReason::TargetNotVoter });
         }
     }
 

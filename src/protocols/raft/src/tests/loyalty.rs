@@ -10,7 +10,7 @@ fn ask_pre_vote(bench: &mut Bench, from: ProcessId, term: u64, last: (u64, u64))
     let last = LogPosition { term: last.0, index: last.1 };
     let effects = bench.hear(from, Message::RequestPreVote { term, last_log: last });
     match sent(&effects)[..] {
-        [(to, &Message::PreVoteResponse { proposed_term: asked, granted, .. })] if to == from && asked == term => {
+        [(to, &Message::PreVoteResponse { proposed_term, granted, .. })] if to == from && proposed_term == term => {
             granted
         }
         ref other => panic!("one answer to {from:?}, not {other:?}"),

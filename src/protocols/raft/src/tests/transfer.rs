@@ -50,15 +50,15 @@ fn a_leader_hands_over_to_another_voter_and_to_nobody_else_s3_10() {
         (C, AdminRefusalReason::TargetNotVoter),
         (D, AdminRefusalReason::NoSuchServer),
     ] {
-        let what = Admin::TransferLeader(to);
-        assert_eq!(notes(&a.asked(what.clone())), [&Note::RefusesAdminRequest { command: what, why }]);
+        let command = Admin::TransferLeader(to);
+        assert_eq!(notes(&a.asked(command.clone())), [&Note::RefusesAdminRequest { command, why }]);
     }
     a.asked(Admin::TransferLeader(B));
-    let (what, why) = (Admin::TransferLeader(B), AdminRefusalReason::TransferringLeadership { to: B });
-    assert_eq!(notes(&a.asked(what.clone())), [&Note::RefusesAdminRequest { command: what, why }]);
+    let (command, why) = (Admin::TransferLeader(B), AdminRefusalReason::TransferringLeadership { to: B });
+    assert_eq!(notes(&a.asked(command.clone())), [&Note::RefusesAdminRequest { command, why }]);
     let mut b = Bench::follower(3, 1, &[]);
-    let (what, why) = (Admin::TransferLeader(C), AdminRefusalReason::NotLeader { leader: None });
-    assert_eq!(notes(&b.asked(what.clone())), [&Note::RefusesAdminRequest { command: what, why }]);
+    let (command, why) = (Admin::TransferLeader(C), AdminRefusalReason::NotLeader { leader: None });
+    assert_eq!(notes(&b.asked(command.clone())), [&Note::RefusesAdminRequest { command, why }]);
 }
 
 #[test]

@@ -124,7 +124,7 @@ fn notes() -> Vec<Note> {
         Admin::CompactLog,
     ];
     notes.extend(
-        wishes.map(|what| Note::RefusesAdminRequest { command: what, why: AdminRefusalReason::WouldChangeNothing }),
+        wishes.map(|command| Note::RefusesAdminRequest { command, why: AdminRefusalReason::WouldChangeNothing }),
     );
     for why in [
         AdminRefusalReason::NotLeader { leader: Some(B) },

@@ -38,14 +38,14 @@ impl<'a> LostElection<'a> {
                         election.votes = election.votes.with(from);
                     }
                 }
-                Kind::Dropped { from, to, sent, reason: loss, .. } => {
+                Kind::Dropped { from, to, sent, reason, .. } => {
                     let voter = match message(sent) {
                         Some(Message::RequestVote { .. }) if from == who => to,
                         Some(Message::VoteResponse { granted: true, .. }) if to == who => from,
                         _ => continue,
                     };
                     let is_by_fault =
-                        matches!(loss, DropReason::CutInFlight | DropReason::SentIntoCut | DropReason::ReceiverDown);
+                        matches!(reason, DropReason::CutInFlight | DropReason::SentIntoCut | DropReason::ReceiverDown);
                     let fault = event.cause.filter(|_| is_by_fault).and_then(|cause| past.trace.get(cause));
                     election.blame(fault.unwrap_or(event), voter);
                 }

@@ -316,8 +316,8 @@ impl<'a> Silence<'_, 'a> {
     /// for it, or its request for one.
     fn lost(&self, in_this_way: impl Fn(DropReason, ProcessId) -> bool) -> Option<EventId> {
         let lost = |event: &&Event| match &event.kind {
-            Kind::Dropped { from, to, sent, reason: loss, .. } => {
-                in_this_way(*loss, *from) && self.wants(*sent, *from, *to)
+            Kind::Dropped { from, to, sent, reason, .. } => {
+                in_this_way(*reason, *from) && self.wants(*sent, *from, *to)
             }
             _ => false,
         };

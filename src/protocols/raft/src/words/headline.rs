@@ -41,9 +41,10 @@ impl Narrate for Raft {
             Note::StepsDown { term, was_leader: true, learned_from: by, .. } => {
                 steps_down(scene, event, who, *term, *by)
             }
-            Note::LosesQuorum { heard_from: heard, voter_count: of, .. } => {
-                Narration::turning_point(format!("{me} hears from only {} of {of}, so it steps down.", heard.len()))
-            }
+            Note::LosesQuorum { heard_from, voter_count, .. } => Narration::turning_point(format!(
+                "{me} hears from only {} of {voter_count}, so it steps down.",
+                heard_from.len()
+            )),
             Note::LosesJointQuorum { heard_from, voters, .. } => {
                 let share = share_of_deciding_list(**voters, *heard_from);
                 Narration::turning_point(format!("{me} hears from {share}, so it steps down."))

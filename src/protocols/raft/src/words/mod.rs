@@ -68,9 +68,12 @@ impl Describe for Raft {
                 );
                 format!("{me} refuses what {} sends: {conflict_term}", name(leader))
             }
-            Note::CommitsEntries { first_index, last_index, copies: Some(copies), voter_count: of } => {
+            Note::CommitsEntries { first_index, last_index, copies: Some(copies), voter_count } => {
                 let what = if first_index == last_index { "it" } else { "them" };
-                format!("{me} commits {}: {copies} of {of} have stored {what}", entry_range(*first_index, *last_index))
+                format!(
+                    "{me} commits {}: {copies} of {voter_count} have stored {what}",
+                    entry_range(*first_index, *last_index)
+                )
             }
             Note::CommitsEntries { first_index, last_index, copies: None, .. } => {
                 let verb = if first_index == last_index { "is" } else { "are" };
@@ -97,9 +100,11 @@ impl Describe for Raft {
                 let (candidate, why) = (name(candidate), vote_refused(names, who, *candidate, *why));
                 format!("{me} would not vote for {candidate} in term {term}: {why}")
             }
-            Note::LosesQuorum { term, heard_from, voter_count: of } => {
+            Note::LosesQuorum { term, heard_from, voter_count } => {
                 let heard_from = heard_from.len();
-                format!("{me} steps down in term {term}: it has heard from only {heard_from} of {of}, too few to lead")
+                format!(
+                    "{me} steps down in term {term}: it has heard from only {heard_from} of {voter_count}, too few to lead"
+                )
             }
             Note::LosesJointQuorum { term, heard_from, voters } => {
                 let share = share_of_deciding_list(**voters, *heard_from);

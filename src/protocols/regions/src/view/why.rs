@@ -82,8 +82,8 @@ fn why_silent(past: &PastEvents<'_, Regions>, lost: &Event, who: ProcessId, peer
     let since = heard.map_or(Time::ZERO, |event| event.at);
     let because = CauseLink::NothingHeardSince(since);
     let on_the_link = |event: &&Event| match &event.kind {
-        Kind::Dropped { from, to, sent, reason: loss, .. } => {
-            (*from, *to) == (peer, who) && *loss != DropReason::NoLink && past.sent_message(*sent).is_some_and(beat)
+        Kind::Dropped { from, to, sent, reason, .. } => {
+            (*from, *to) == (peer, who) && *reason != DropReason::NoLink && past.sent_message(*sent).is_some_and(beat)
         }
         _ => false,
     };

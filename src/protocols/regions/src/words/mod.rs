@@ -36,9 +36,12 @@ impl Describe for Regions {
             Note::EntriesReceived { from, first_index, last_index: last, only_op: None } => {
                 format!("{me} learns of {} from {}", count_with_noun(last + 1 - first_index, "operation"), name(from))
             }
-            Note::CommittedByMajority { first_index, last_index: last, copies, node_count: of } => {
+            Note::CommittedByMajority { first_index, last_index: last, copies, node_count } => {
                 let verb = if *copies == 1 { "has" } else { "have" };
-                format!("{me} settles number {} of its order: {copies} of {of} {verb} it", span(*first_index, *last))
+                format!(
+                    "{me} settles number {} of its order: {copies} of {node_count} {verb} it",
+                    span(*first_index, *last)
+                )
             }
             Note::CommittedEntriesApplied { first_index, last_index } => {
                 format!("{me} lets number {} of the order take effect", span(*first_index, *last_index))
@@ -102,7 +105,7 @@ impl Describe for Regions {
         let (me, after) = (names.of(who), format_span_rounded(after));
         match timer {
             Timer::Heartbeat => format!("{me}'s next beat is due, {after} after the last"),
-            Timer::ClientNextOp => format!("{me}'s next deed is due"),
+            Timer::ClientNextOp => format!("{me}'s next request is due"),
             Timer::ClientRetry => format!("{me} has waited {after} for an answer"),
             Timer::ClientGiveUp => format!("{me}'s patience ends after {after}"),
         }

@@ -37,13 +37,13 @@ pub(super) fn faults(sent: &[Sent], decided: usize) -> Vec<(Time, Action<Op>)> {
     for (index, message) in sent[..decided].iter().enumerate() {
         let (link, at) = ((message.from, message.to), message.at + FAULT_AFTER);
         flights.retain(|flight| flight.until >= at);
-        let pick = |nth: usize| MessageSelector::Matching {
+        let selector = |nth: usize| MessageSelector::Matching {
             kind: None,
             from: Some(link.0.into()),
             to: Some(link.1.into()),
             index: nth as u8,
         };
-        let original = pick(flights.iter().filter(|flight| flight.link == link && flight.from < at).count());
+        let original = selector(flights.iter().filter(|flight| flight.link == link && flight.from < at).count());
         let Some((&first, copies)) = message.arrivals.split_first() else {
             faults.push((at, Action::DropMessage(original)));
             continue;
@@ -53,7 +53,7 @@ pub(super) fn faults(sent: &[Sent], decided: usize) -> Vec<(Time, Action<Op>)> {
             // A copy comes after all that were sent at the same moment.
             let behind =
                 sent[index + 1..].iter().take_while(|it| it.at == message.at).filter(|it| (it.from, it.to) == link);
-            let copy = pick(flights.iter().filter(|flight| flight.link == link).count() + behind.count());
+            let copy = selector(flights.iter().filter(|flight| flight.link == link).count() + behind.count());
             faults.push((at, Action::DuplicateMessage(original.clone())));
             faults.push((at, Action::DelayMessage { selector: copy, delay: arrival.since(at + LATENCY) }));
             flights.push(Flight { link, from: at, until: arrival });

@@ -112,7 +112,7 @@ impl Builder<'_> {
         let me = names.of(who);
         match &event.kind {
             &EventKind::Delivered { from, sent, .. } => self.add_delivery(event, from, who, sent),
-            &EventKind::Dropped { from, to, sent, reason: loss, .. } => self.add_loss(event, (from, to), sent, loss),
+            &EventKind::Dropped { from, to, sent, reason, .. } => self.add_loss(event, (from, to), sent, reason),
             EventKind::Noted(Note::Handled(handled)) => self.add_handler(event, who, handled),
             EventKind::Crashed { .. } => self.add_crash(event, who),
             EventKind::Cut { sides, links, .. } => {

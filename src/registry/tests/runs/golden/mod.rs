@@ -40,8 +40,8 @@ fn server(number: u64) -> Target {
 
 /// Cuts, heals, crashes and restarts at random for `length`, as drawn by the seed.
 pub(crate) fn faults(seed: u64, length: Time) -> Vec<Scheduled> {
-    let chance = KeyedRng::new(seed);
-    let draw = |nth: u32, of: u64| sim::rng::scale(chance.bits(DrawPurpose::Fault, 0, Time::ZERO, nth), of);
+    let rng = KeyedRng::new(seed);
+    let draw = |nth: u32, of: u64| sim::rng::scale(rng.bits(DrawPurpose::Fault, 0, Time::ZERO, nth), of);
     let mut script: Vec<Scheduled> = Vec::new();
     let (mut now, mut nth) = (Time::ZERO, 0);
     loop {

@@ -17,7 +17,7 @@ pub(super) use self::worker::AttackWorker;
 pub(super) struct Progress {
     /// The number of runs that were asked for.
     pub(super) total: u32,
-    /// The judged runs, from the first on.
+    /// The checked runs, from the first on.
     pub(super) runs: Vec<RunReport>,
     /// The versions of the failure that is being shrunk, each with its code.
     pub(super) smaller: Vec<(Vec<Mark>, String)>,
@@ -67,7 +67,7 @@ impl Progress {
         self.runs.iter().flat_map(|run| &run.marks).filter(|mark| mark.group == Some(group)).count()
     }
 
-    /// Returns a sentence on the runs that couldn't be judged, if there are any.
+    /// Returns a sentence on the runs that couldn't be checked, if there are any.
     pub(super) fn undecided_note(&self) -> Option<String> {
         let mut reasons = self.runs.iter().filter_map(|run| match &run.outcome {
             Outcome::Undecided(why) => Some(why),

@@ -71,7 +71,7 @@ pub(crate) fn Tiles(
         Grid { first, count, columns: if count > DETAILED_MAX { columns * 16 / 5 } else { columns } }
     });
     let cursor = RwSignal::new(first);
-    let judged = move || progress.read().runs.len() as u32;
+    let checked_count = move || progress.read().runs.len() as u32;
     let square = move || format!("h{TILE_SIZE}v{TILE_SIZE}h-{TILE_SIZE}z");
     let path_of = move |shape: String, is_shown: fn(&Outcome) -> bool| {
         move || {
@@ -96,10 +96,10 @@ pub(crate) fn Tiles(
         let pitch = area.width() / f64::from(grid.get_untracked().columns);
         let [column, row] = [f64::from(event.client_x()) - area.left(), f64::from(event.client_y()) - area.top()]
             .map(|offset| (offset / pitch).max(0.0) as u32);
-        Some(first + row * grid.get_untracked().columns + column).filter(|number| *number <= untrack(judged))
+        Some(first + row * grid.get_untracked().columns + column).filter(|number| *number <= untrack(checked_count))
     };
     let on_key = move |event: KeyboardEvent| {
-        let (now, columns, last) = (cursor.get_untracked(), grid.get_untracked().columns, untrack(judged));
+        let (now, columns, last) = (cursor.get_untracked(), grid.get_untracked().columns, untrack(checked_count));
         let next = match &*event.key() {
             "ArrowLeft" => now - 1,
             "ArrowRight" => now + 1,
@@ -124,7 +124,7 @@ pub(crate) fn Tiles(
         }
     };
     view! {
-        <div class="tiles" role="slider" tabindex="0" aria-label="The runs. Enter opens one" aria-valuemin=first aria-valuemax=move || judged().max(first)
+        <div class="tiles" role="slider" tabindex="0" aria-label="The runs. Enter opens one" aria-valuemin=first aria-valuemax=move || checked_count().max(first)
             aria-valuenow=cursor aria-valuetext=description title=description on:keydown=on_key on:click=on_click
             on:mousemove=move |event| _ = number_at(&event).map(|number| cursor.set(number))>
             <svg viewBox=move || format!("0 0 {} {}", grid.get().columns * TILE_SPACING + 1, grid.get().row_count() * TILE_SPACING + 1) aria-hidden="true">

@@ -46,7 +46,7 @@ struct Viewer {
     saved_page_state: StoredValue<Option<(String, Option<Element>)>, LocalStorage>,
 }
 
-/// Runs a scenario in the playground, or judges a history.
+/// Runs a scenario in the playground, or checks a history.
 pub(crate) fn open_file(file: File) {
     thread_local! {
         static VIEWER: Option<Viewer> = find_in_page("[data-dropped]").and_then(|root| mount_viewer(&root));

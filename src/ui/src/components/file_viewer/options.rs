@@ -12,7 +12,7 @@ use crate::components::widgets::target_value;
 /// It is unfolded if an option was `given`, or if the report suggests one.
 #[component]
 pub(super) fn OptionsForm(viewer: Viewer, report: FileReport, given: CheckOptions) -> impl IntoView {
-    let (advice, is_judged, has_transactions) = match report {
+    let (advice, is_checked, has_transactions) = match report {
         FileReport::PartlyChecked(checked) | FileReport::Checked(checked) => {
             (checked.notes, true, checked.is_transactional)
         }
@@ -35,7 +35,7 @@ pub(super) fn OptionsForm(viewer: Viewer, report: FileReport, given: CheckOption
         }
     };
     view! {
-        <details class="judged-options" data-options prop:open=is_open hidden=!is_open && !is_judged>
+        <details class="judged-options" data-options prop:open=is_open hidden=!is_open && !is_checked>
             <summary>"Options"</summary>
             <form on:submit=check_again>
                 <label>

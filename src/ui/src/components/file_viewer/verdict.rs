@@ -91,30 +91,30 @@ pub(super) fn CheckedHistoryView(
     all_levels: RwSignal<Option<Vec<LevelVerdict>>>,
 ) -> impl IntoView {
     let CheckedHistory {
-        is_transactional: transactions,
+        is_transactional,
         size,
         model,
         levels,
         advice,
         notes,
         bars,
-        core_size: core,
+        core_size,
         anomalies,
         exercise,
         ..
     } = checked.clone();
-    let (drawn, count) = (bars.iter().filter(|bar| bar.role == Role::Core).count(), spell_number(core as u64));
-    let enlarged = match core {
+    let (drawn, count) = (bars.iter().filter(|bar| bar.role == Role::Core).count(), spell_number(core_size as u64));
+    let enlarged = match core_size {
         0 => "the first ones".to_owned(),
         1 => "the one that nothing explains".to_owned(),
-        _ if drawn < core => format!("{drawn} of the {count} that can’t be ordered"),
+        _ if drawn < core_size => format!("{drawn} of the {count} that can’t be ordered"),
         _ => format!("the {count} that can’t be ordered"),
     };
     let key = [
-        (!transactions, "Solid: a write"),
-        (!transactions, "Hollow: a read"),
+        (!is_transactional, "Solid: a write"),
+        (!is_transactional, "Hollow: a read"),
         (bars.iter().any(|bar| bar.is_open), "Dashed: outcome unknown"),
-        (core > 0, "Framed: can’t be ordered"),
+        (core_size > 0, "Framed: can’t be ordered"),
         (true, "In the order of events, not to scale; bars that don’t fit are left out"),
     ];
     let editor = NodeRef::<Div>::new();
@@ -155,7 +155,7 @@ pub(super) fn CheckedHistoryView(
         <div class="place judged-board" node_ref=editor></div>
         <div class="judged-text">
             {anomalies.collect_view()}
-            {(!transactions && drawn > 0).then(|| cited_lines_table(&bars))}
+            {(!is_transactional && drawn > 0).then(|| cited_lines_table(&bars))}
             {notes.collect_view()}
             <p data-size>{format!("{size}, checked as {model}.")}</p>
         </div>
@@ -199,7 +199,7 @@ fn level_rows(levels: &[LevelVerdict]) -> Vec<AnyView> {
     let (single, shared) =
         levels.split_at(levels.iter().rposition(|level| Some(level.verdict) != last).map_or(0, |nth| nth + 1));
     let rows = single.chunks(1).chain([shared]).filter_map(|row| {
-        let LevelVerdict { name: word, verdict, why } = row.first()?;
+        let LevelVerdict { name, verdict, why } = row.first()?;
         let (id, icon, answer, others) = match verdict {
             Verdict::Holds => ("holds", "ok", "yes", ", and so are all the weaker ones"),
             Verdict::Fails => ("fails", "crash", "no", ""),
@@ -210,7 +210,7 @@ fn level_rows(levels: &[LevelVerdict]) -> Vec<AnyView> {
         let view = view! {
             <li data-levels=words.join(" ") data-verdict=id>
                 <Icon name=icon/>
-                <b>{if word == "pram" { "PRAM".to_owned() } else { capitalize(&word.replace('-', " ")) }}</b>
+                <b>{if name == "pram" { "PRAM".to_owned() } else { capitalize(&name.replace('-', " ")) }}</b>
                 <span>{answer}{(row.len() > 1).then_some(others)}{(!why.is_empty()).then(|| (": ", styled_sentence_view(why)))}</span>
             </li>
         };

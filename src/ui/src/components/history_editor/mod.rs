@@ -97,7 +97,7 @@ pub(crate) fn mount(figure: &HtmlElement) -> Result<(), JsValue> {
             figure: StoredValue::new_local(figure.clone()),
             history,
             verdicts: Memo::new(move |_| {
-                history.with(|history| Verdicts::judge(&history.exercise, &history.operations))
+                history.with(|history| Verdicts::check(&history.exercise, &history.operations))
             }),
             hides_verdicts: RwSignal::new(find(figure, ".board-judge:not([open])").is_some()),
             width: RwSignal::new(current_picture_width(figure)),

@@ -32,7 +32,7 @@ pub(super) fn ClientMenu(id: ProcessId) -> impl IntoView {
 
 #[component]
 fn SettingRow(client: ProcessId, setting: LiveSetting) -> impl IntoView {
-    let LiveSetting { key, label, allowed_values } = setting;
+    let LiveSetting { key, label, menu_values } = setting;
     let current =
         use_lab().with_untracked(|state| state.with_run(|run| run.live_setting(client, key))).unwrap_or_default();
     let spoken = |value: &str| match value {
@@ -40,7 +40,7 @@ fn SettingRow(client: ProcessId, setting: LiveSetting) -> impl IntoView {
         "false" => "off".to_owned(),
         _ => value.replace('_', " ").replace("ms", " ms"),
     };
-    let mut options: Vec<_> = allowed_values.split(',').map(|value| (value.to_owned(), spoken(value))).collect();
+    let mut options: Vec<_> = menu_values.split(',').map(|value| (value.to_owned(), spoken(value))).collect();
     if options.iter().all(|(value, _)| *value != current) {
         options.insert(0, (String::new(), spoken(&current)));
     }

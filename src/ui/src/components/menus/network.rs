@@ -31,7 +31,7 @@ pub(super) fn LinkMenu(a: ProcessId, b: ProcessId) -> impl IntoView {
     let only = |from: ProcessId, to: ProcessId| format!("{} to {} only", names[from.index()], names[to.index()]);
     let row = |label: &str,
                ids: [&'static str; 2],
-               (from, to, both): (ProcessId, ProcessId, bool),
+               (from, to, both_ways): (ProcessId, ProcessId, bool),
                can_cut,
                can_heal| {
         let label = markup_view(words::render_with_styled_names(label, &names));
@@ -39,8 +39,8 @@ pub(super) fn LinkMenu(a: ProcessId, b: ProcessId) -> impl IntoView {
             <Row>
                 {label}
                 <span>
-                    <Entry id=ids[0] label="Cut" when=is(can_cut) action=move || Ok(Action::Cut { from: from.into(), to: to.into(), both_ways: both })/>
-                    <Entry id=ids[1] label="Heal" when=is(can_heal) action=move || Ok(Action::Heal { from: from.into(), to: to.into(), both_ways: both })/>
+                    <Entry id=ids[0] label="Cut" when=is(can_cut) action=move || Ok(Action::Cut { from: from.into(), to: to.into(), both_ways })/>
+                    <Entry id=ids[1] label="Heal" when=is(can_heal) action=move || Ok(Action::Heal { from: from.into(), to: to.into(), both_ways })/>
                 </span>
             </Row>
         }

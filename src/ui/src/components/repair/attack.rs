@@ -59,7 +59,8 @@ pub(super) fn AttackPanel(bench: Workbench) -> impl IntoView {
 /// Returns whether the sentence follows the word “Broken”, and the sentence.
 fn verdict_sentence(bench: Workbench) -> (bool, String) {
     let progress = bench.progress.read();
-    let (judged, broken) = (count_with_noun(progress.runs.len(), "run"), progress.outcome_count(&Outcome::Broken));
+    let (checked_runs, broken) =
+        (count_with_noun(progress.runs.len(), "run"), progress.outcome_count(&Outcome::Broken));
     let before = match bench.broken_before.get() {
         Some(before) if before > 0 && progress.runs.len() == progress.total as usize => {
             format!(" Your last attempt broke in {before}.")
@@ -79,9 +80,9 @@ fn verdict_sentence(bench: Workbench) -> (bool, String) {
         None if broken > 0 && progress.found.as_ref().is_some_and(|found| found.promise == NO_ERRORS) => {
             return (true, format!("by an error in the script, in run {}.", progress.runs.len()));
         }
-        None if broken > 0 => return (true, format!("in {broken} of {judged}.{before}")),
-        None if progress.has_survived() => format!("Survived {judged}.{before}"),
-        None => progress.undecided_note().unwrap_or_else(|| format!("Stopped after {judged}. None broke.")),
+        None if broken > 0 => return (true, format!("in {broken} of {checked_runs}.{before}")),
+        None if progress.has_survived() => format!("Survived {checked_runs}.{before}"),
+        None => progress.undecided_note().unwrap_or_else(|| format!("Stopped after {checked_runs}. None broke.")),
     };
     (false, sentence)
 }

@@ -48,7 +48,7 @@ fn replay_title(bench: Workbench, replay: &Replay) -> String {
         Origin::SameFaults => "The same faults, with your new script".to_owned(),
         Origin::Numbered(number) => {
             let trap = bench.exercise.read_value().trap_titles.get(number as usize - 1).cloned();
-            trap.unwrap_or_else(|| format!("Run {number}{}", if replay.facts.is_some() { ", shrunk" } else { "" }))
+            trap.unwrap_or_else(|| format!("Run {number}{}", if replay.violation.is_some() { ", shrunk" } else { "" }))
         }
     }
 }

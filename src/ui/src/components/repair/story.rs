@@ -26,8 +26,8 @@ pub(super) fn StoryPanel(bench: Workbench) -> impl IntoView {
 #[component]
 fn Story(bench: Workbench, replay: Replay) -> impl IntoView {
     let (silence, is_error) = (replay.missing_answer_text(), replay.script_error().is_some());
-    let Replay { encoded_run, origin, sequence, facts, .. } = replay;
-    let title = match (&facts, origin) {
+    let Replay { encoded_run, origin, sequence, violation, .. } = replay;
+    let title = match (&violation, origin) {
         (Some(_), _) => "What went wrong",
         (None, Origin::SameFaults) => "This run passes now",
         (None, _) => "What happened",
@@ -62,11 +62,11 @@ fn Story(bench: Workbench, replay: Replay) -> impl IntoView {
             {move || link.get().map(|link| view! { <input readonly aria-label="The link, to copy" value=link/> })}
             <button class="btn is-quiet" type="button" on:click=copy_link>"Copy link"</button>
         </header>
-        {facts.filter(|_| sequence.story.len() > SHORT_STORY_STEPS_MAX).map(|facts| view! { <p class="repair-outcome">{inline_code_view(&(facts + "."))}</p> })}
+        {violation.filter(|_| sequence.story.len() > SHORT_STORY_STEPS_MAX).map(|violation| view! { <p class="repair-outcome">{inline_code_view(&(violation + "."))}</p> })}
         <div class="repair-story-text">
             <ol class="story">
                 {sequence.story.iter().enumerate().map(line).collect_view()}
-                {silence.map(|facts| view! { <li class="is-violation"><p>{inline_code_view(&facts)}</p></li> })}
+                {silence.map(|violation| view! { <li class="is-violation"><p>{inline_code_view(&violation)}</p></li> })}
             </ol>
             {has_shrunk.then(|| view! { <ShrinkRows progress=bench.progress open=move |code, _: &str| bench.open_encoded_run(code, Origin::Unshrunk)/> })}
         </div>

@@ -54,7 +54,7 @@ pub(super) struct Replay {
     pub(super) origin: Origin,
     pub(super) sequence: Sequence,
     /// What went wrong in it, if anything did.
-    pub(super) facts: Option<String>,
+    pub(super) violation: Option<String>,
 }
 
 /// The playhead: a step, and perhaps one of the lines that its handler ran.
@@ -71,13 +71,13 @@ impl Replay {
 
     /// Returns what went wrong, if that is a missing answer, which has no step of its own.
     pub(super) fn missing_answer_text(&self) -> Option<String> {
-        let facts = self.facts.as_ref().filter(|_| self.sequence.steps.iter().all(|step| !step.is_violation));
-        facts.map(|facts| format!("{facts}."))
+        let violation = self.violation.as_ref().filter(|_| self.sequence.steps.iter().all(|step| !step.is_violation));
+        violation.map(|violation| format!("{violation}."))
     }
 
     /// Returns the line and the message of the error that stopped a node, if one did. The line may be 0.
     pub(super) fn script_error(&self) -> Option<(u32, String)> {
-        let (place, message) = self.facts.as_ref()?.split_once(" stops")?.1.split_once(": ")?;
+        let (place, message) = self.violation.as_ref()?.split_once(" stops")?.1.split_once(": ")?;
         let line = if place.is_empty() { 0 } else { place.strip_prefix(" at line ")?.parse().ok()? };
         Some((line, message.to_owned()))
     }
@@ -264,11 +264,11 @@ impl Workbench {
                 self.linked.set(Some((code, script)));
                 self.show_pane(Pane::Script);
             }
-            (Report::Replayed { code, sequence, violation: facts }, _) => {
-                let is_uneventful = origin == Origin::Example && facts.is_none();
+            (Report::Replayed { code, sequence, violation }, _) => {
+                let is_uneventful = origin == Origin::Example && violation.is_none();
                 let step = if is_uneventful { 0 } else { sequence.steps.len().saturating_sub(1) };
                 self.cursor.set(Cursor { step, line: None });
-                let replay = Replay { encoded_run: code, source, origin, sequence, facts };
+                let replay = Replay { encoded_run: code, source, origin, sequence, violation };
                 let is_worth_repeating = origin != Origin::Example && replay.script_error().is_none();
                 self.repeated_run.set_value(is_worth_repeating.then(|| replay.encoded_run.clone()));
                 self.replay.set(Some(replay));

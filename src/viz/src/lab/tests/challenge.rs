@@ -111,7 +111,7 @@ fn a_solution_that_plays_passes_nothing_for_the_reader() {
 }
 
 #[test]
-fn only_the_lessons_run_is_judged_whatever_a_reader_does_in_it() {
+fn only_the_lessons_run_is_checked_whatever_a_reader_does_in_it() {
     let state = asked(Goal::Reach(Predicate::ElectionsAtLeast(1)));
     state.replay_with(&registry::Scenario { seed: 8, ..state.scenario.scenario() });
     state.seek(ms(2_000));

@@ -75,10 +75,10 @@ fn what_the_lesson_would_do_can_be_taken_out() {
 #[test]
 fn the_lessons_own_run_is_recognised() {
     let mut state = parted();
-    let said = |text: &str| labs::LessonSentence { at: ms(0), text: text.to_owned(), ..Default::default() };
-    state.lesson_text.sentences = vec![said("The cable is cut.")];
+    let sentence = |text: &str| labs::LessonSentence { at: ms(0), text: text.to_owned(), ..Default::default() };
+    state.lesson_text.sentences = vec![sentence("The cable is cut.")];
     state.seek(ms(1_000));
-    assert_eq!(state.lesson_sentence_at(state.now()).map(|said| &*said.text), Some("The cable is cut."));
+    assert_eq!(state.lesson_sentence_at(state.now()).map(|sentence| &*sentence.text), Some("The cable is cut."));
     state.crash_or_restart(A);
     assert!(!state.is_lesson_run.get());
     assert!(state.lesson_sentence_at(state.now()).is_none(), "the lesson does not speak of what a reader did");

@@ -9,13 +9,13 @@ fn explained(why: &str, now: u64) -> Option<String> {
     let state = parted();
     state.seek(ms(5_000));
     state.seek(ms(now));
-    let said = LessonSentence {
+    let sentence = LessonSentence {
         at: ms(3_000),
         text: "It leads a new term.".to_owned(),
         why: why.to_owned(),
         ..LessonSentence::default()
     };
-    let event = state.event_to_explain(Some(&said))?;
+    let event = state.event_to_explain(Some(&sentence))?;
     state.with_run(|run| run.event(event)).map(|event| event.text)
 }
 

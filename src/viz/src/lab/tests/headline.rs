@@ -27,10 +27,12 @@ fn no_lab_opens_by_announcing_a_request_that_is_under_way() {
     let mut stale = Vec::new();
     for block in course_labs() {
         let lab = block.opening();
-        let Some(said) = block.lesson_text.sentences.iter().rfind(|said| said.at <= lab.poster) else { continue };
-        let mut since = lab.scenario.script.iter().filter(|act| (said.at..lab.poster).contains(&act.at));
-        if said.text.contains("about to") && since.any(|act| matches!(act.action, Action::Request { .. })) {
-            stale.push(&said.text);
+        let Some(sentence) = block.lesson_text.sentences.iter().rfind(|sentence| sentence.at <= lab.poster) else {
+            continue;
+        };
+        let mut since = lab.scenario.script.iter().filter(|step| (sentence.at..lab.poster).contains(&step.at));
+        if sentence.text.contains("about to") && since.any(|step| matches!(step.action, Action::Request { .. })) {
+            stale.push(&sentence.text);
         }
     }
     assert!(stale.is_empty(), "{stale:?}");

@@ -54,7 +54,7 @@ fn on_pointer_event(handle: &LabHandle, held: &DraggedProcess, kind: &str, e: &P
     let scene = scene_of(state);
     let target = scene.moves_of(id).find(|(_, area)| has_left && area.contains(at)).map(|(it, _)| it);
     let words = target.filter(|_| goes_on).map_or_else(String::new, |it| [&it.label, ": let go to do it."].concat());
-    if state.notice.with_untracked(|said| *said != words) {
+    if state.notice.with_untracked(|notice| *notice != words) {
         state.notice.set(words);
     }
     if let Ok(Some(ghost)) = handle.figure.query_selector(".ghost") {

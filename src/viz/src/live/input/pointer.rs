@@ -171,12 +171,8 @@ fn on_link_pressed(handle: &LabHandle, hand: &PointerState, e: &Event, a: Proces
     let cut = state.snapshot.with_untracked(|s| {
         s.view.links.iter().any(|l| l.a == a && l.b == b && if from == a { l.a_to_b_cut } else { l.b_to_a_cut })
     });
-    let (from, to, both) = (from.into(), to.into(), false);
-    state.apply_action(if cut {
-        Action::Heal { from, to, both_ways: both }
-    } else {
-        Action::Cut { from, to, both_ways: both }
-    });
+    let (from, to, both_ways) = (from.into(), to.into(), false);
+    state.apply_action(if cut { Action::Heal { from, to, both_ways } } else { Action::Cut { from, to, both_ways } });
 }
 
 fn on_context_menu(handle: &LabHandle, hand: &Rc<PointerState>, e: &Event) {

@@ -78,10 +78,10 @@ fn draw_commit_outages(canvas: &mut Canvas, story: &RunOverview, axis: Axis, y: 
             .move_to(x, y)
             .horizontal_to(end.max(x + 1.0))
             .push_relative("m0-4v8");
-        let said = [&whole_ms(Time(to.since(*from).0)).to_string(), " ms nobody"].concat();
+        let text = [&whole_ms(Time(to.since(*from).0)).to_string(), " ms nobody"].concat();
         let bracket = Rect::between(point(x, y - 4.0), point(end.max(x + 1.0), y + 4.0));
         canvas.reserve(bracket);
-        canvas.label(Label::new(TextStyle::MUTED, &[said]).at(Anchor::right_of(bracket)).key(from.0));
+        canvas.label(Label::new(TextStyle::MUTED, &[text]).at(Anchor::right_of(bracket)).key(from.0));
     }
     html! {
         @if !line.is_empty() { path.able-gap d=(line.d_attribute()) {} }

@@ -25,7 +25,7 @@ use crate::stage::timeline::Axis;
 pub struct ConsistencyVerdict {
     /// The checked records.
     cache_key: Vec<OpRecord>,
-    /// The model's [`Level::word`], `unknown`, or `none`.
+    /// The model's [`Level::name`], `unknown`, or `none`.
     pub strongest_model: &'static str,
     /// The verdict in a few words.
     pub headline: String,
@@ -60,7 +60,7 @@ fn records_until(mut records: Vec<OpRecord>, now: Time) -> Vec<OpRecord> {
     records
 }
 
-fn check_consistency(of: Vec<OpRecord>, snapshot: &Snapshot) -> ConsistencyVerdict {
+fn check_consistency(records: Vec<OpRecord>, snapshot: &Snapshot) -> ConsistencyVerdict {
     let name = |id: ProcessId| {
         snapshot
             .view
@@ -69,16 +69,16 @@ fn check_consistency(of: Vec<OpRecord>, snapshot: &Snapshot) -> ConsistencyVerdi
             .find(|client| client.id == id)
             .map_or_else(String::new, |client| client.name.clone())
     };
-    let made = ClientHistory::from_records(&of, snapshot.view.at, &name);
-    let unjudged = |head: String| ConsistencyVerdict {
+    let client_history = ClientHistory::from_records(&records, snapshot.view.at, &name);
+    let unchecked = |head: String| ConsistencyVerdict {
         strongest_model: "unknown",
         headline: head,
         ..ConsistencyVerdict::default()
     };
-    let judged = match made.check(&Level::ALL) {
+    let checked = match client_history.check(&Level::ALL) {
         // The page shows no verdict in this case.
-        _ if !snapshot.view.is_plain_store => unjudged("Not judged.".to_owned()),
-        Err(why) => unjudged(["Not judged: ", &why, "."].concat()),
+        _ if !snapshot.view.is_plain_store => unchecked("Not judged.".to_owned()),
+        Err(why) => unchecked(["Not judged: ", &why, "."].concat()),
         Ok(report) => match report.verdict(Level::Linearizable) {
             Some(Verdict::Holds) => ConsistencyVerdict {
                 strongest_model: Level::Linearizable.name(),
@@ -86,38 +86,42 @@ fn check_consistency(of: Vec<OpRecord>, snapshot: &Snapshot) -> ConsistencyVerdi
                 explanation: vec!["One order of all operations fits every answer, and real time.".to_owned()],
                 ..ConsistencyVerdict::default()
             },
-            Some(Verdict::Fails(witness)) => not_linearizable_verdict(&of, &made, &report, witness, snapshot.view.at),
-            _ => unjudged("Not judged: it would take too long.".to_owned()),
+            Some(Verdict::Fails(witness)) => {
+                not_linearizable_verdict(&records, &client_history, &report, witness, snapshot.view.at)
+            }
+            _ => unchecked("Not judged: it would take too long.".to_owned()),
         },
     };
-    ConsistencyVerdict { cache_key: of, ..judged }
+    ConsistencyVerdict { cache_key: records, ..checked }
 }
 
 fn not_linearizable_verdict(
     of: &[OpRecord],
-    made: &ClientHistory,
+    client_history: &ClientHistory,
     report: &Report,
     witness: &Witness,
     now: Time,
 ) -> ConsistencyVerdict {
     let strongest = report.strongest();
     let names: Vec<String> = strongest.iter().map(|level| level.adjective().to_owned()).collect();
-    let unjudged = report.verdicts.iter().any(|(_, verdict)| matches!(verdict, Verdict::Unsupported { .. }));
+    let has_unsupported_level =
+        report.verdicts.iter().any(|(_, verdict)| matches!(verdict, Verdict::Unsupported { .. }));
     let rest = match names.len() {
-        0 if unjudged => {
+        0 if has_unsupported_level => {
             "Models weaker than sequential consistency are not judged where something is appended.".to_owned()
         }
         0 => "None of the weaker models that are judged holds either.".to_owned(),
         _ => ["The strongest that holds: it is ", &join_with_and(&names), "."].concat(),
     };
-    let places = witness.counterexample.iter().filter_map(|&op| made.record_indexes.get(op as usize).copied());
+    let places =
+        witness.counterexample.iter().filter_map(|&op| client_history.record_indexes.get(op as usize).copied());
     let nth = |place: usize| of[..place].iter().filter(|record| record.id.client == of[place].id.client).count();
     ConsistencyVerdict {
         strongest_model: strongest.first().map_or("none", |level| level.name()),
         headline: "Not linearizable.".to_owned(),
         explanation: vec![witness.sentence.clone(), rest],
         conflicting_ops: places.map(|place| (of[place].id.client, nth(place))).collect(),
-        conflict_span: conflict_window(&made.history, witness, now),
+        conflict_span: conflict_window(&client_history.history, witness, now),
         ..ConsistencyVerdict::default()
     }
 }

@@ -129,11 +129,11 @@ mod tests {
 
     #[test]
     fn a_run_stands_as_it_was_counted() {
-        let said = "In the last second 40 were asked for, and 14 answered in time.";
-        assert_eq!(request_outcomes_text(40, 14, None), said);
+        let expected = "In the last second 40 were asked for, and 14 answered in time.";
+        assert_eq!(request_outcomes_text(40, 14, None), expected);
         assert_eq!(
             request_outcomes_text(40, 14, Some(Span(150_001))),
-            [said, " 99 of 100 took 151 ms at most."].concat()
+            [expected, " 99 of 100 took 151 ms at most."].concat()
         );
         assert_eq!(write_outcomes_text(0, 0, true), "No write acknowledged.");
         assert_eq!(write_outcomes_text(1, 0, false), "1 write acknowledged, none lost.");

@@ -78,7 +78,7 @@ impl HistoryEditor {
         if let Some(before) = self.undo_stack.pop() {
             self.operations = before;
             self.shows_solution = false;
-            self.selected = self.selected.filter(|&place| place < self.operations.len());
+            self.selected = self.selected.filter(|&index| index < self.operations.len());
         }
     }
 
@@ -105,7 +105,7 @@ impl HistoryEditor {
     pub fn value_choices(&self) -> Vec<String> {
         let mut values = self.used_keys_or_values(|access| &access.value);
         values.extend(Some(self.lowest_unused_value()).filter(|next| !values.contains(next)));
-        if self.selected.and_then(|place| self.operations.get(place)).is_none_or(|operation| !operation.access.is_write)
+        if self.selected.and_then(|index| self.operations.get(index)).is_none_or(|operation| !operation.access.is_write)
         {
             values.insert(0, String::new());
         }
@@ -137,10 +137,10 @@ impl HistoryEditor {
     }
 
     /// Returns the interval between an operation's neighbours in its lane.
-    fn interval_between_neighbours(&self, place: usize) -> (u32, u32) {
-        let operation = &self.operations[place];
+    fn interval_between_neighbours(&self, index: usize) -> (u32, u32) {
+        let operation = &self.operations[index];
         let others = || {
-            self.operations.iter().enumerate().filter(|(n, other)| *n != place && other.process == operation.process)
+            self.operations.iter().enumerate().filter(|(n, other)| *n != index && other.process == operation.process)
         };
         let low = others()
             .filter(|(_, other)| other.from < operation.from)
@@ -154,40 +154,40 @@ impl HistoryEditor {
     }
 
     /// Moves an operation or one of its ends to a time, as far as there is room.
-    pub fn drag_operation(&mut self, place: usize, grip: DragHandle, to: u32) {
-        if place >= self.operations.len() {
+    pub fn drag_operation(&mut self, index: usize, handle: DragHandle, to: u32) {
+        if index >= self.operations.len() {
             return;
         }
-        let (low, high) = self.interval_between_neighbours(place);
-        let end = self.operation_end_time(&self.operations[place]);
-        let operation = &mut self.operations[place];
-        match (grip, operation.to) {
+        let (low, high) = self.interval_between_neighbours(index);
+        let end = self.operation_end_time(&self.operations[index]);
+        let operation = &mut self.operations[index];
+        match (handle, operation.to) {
             (DragHandle::Whole, Some(_)) => {
                 let length = end - operation.from;
                 operation.from = to.min(high.saturating_sub(length)).max(low);
                 operation.to = Some(operation.from + length);
             }
             (DragHandle::Whole | DragHandle::From, _) => {
-                operation.from = to.min(end.saturating_sub(DURATION_MIN)).max(low)
+                operation.from = to.min(end.saturating_sub(DURATION_MIN)).max(low);
             }
             (DragHandle::To, _) => operation.to = Some(to.min(high).max(operation.from + DURATION_MIN)),
         }
     }
 
     /// Moves an operation or one end by `steps` fiftieths of the time axis.
-    pub fn nudge_operation(&mut self, place: usize, grip: DragHandle, steps: i32) {
-        let Some(operation) = self.operations.get(place) else { return };
-        let now = if grip == DragHandle::To { self.operation_end_time(operation) } else { operation.from };
+    pub fn nudge_operation(&mut self, index: usize, handle: DragHandle, steps: i32) {
+        let Some(operation) = self.operations.get(index) else { return };
+        let now = if handle == DragHandle::To { self.operation_end_time(operation) } else { operation.from };
         let step = i32::try_from((self.exercise.until / 50).max(1)).unwrap_or(1);
         let to = i32::try_from(now).unwrap_or(0) + steps * step;
-        self.apply_undoable_change(|editor| editor.drag_operation(place, grip, u32::try_from(to).unwrap_or(0)));
+        self.apply_undoable_change(|editor| editor.drag_operation(index, handle, u32::try_from(to).unwrap_or(0)));
     }
 
     /// Sets whether an operation gets a response.
-    pub fn set_answered(&mut self, place: usize, answered: bool) {
-        let (_, high) = self.interval_between_neighbours(place);
+    pub fn set_answered(&mut self, index: usize, answered: bool) {
+        let (_, high) = self.interval_between_neighbours(index);
         let until = self.exercise.until;
-        let operation = &mut self.operations[place];
+        let operation = &mut self.operations[index];
         operation.to = match answered {
             true => Some(operation.to.unwrap_or((operation.from + NEW_OPERATION_DURATION).min(high))),
             // Only a process's last operation can be unanswered.
@@ -197,14 +197,14 @@ impl HistoryEditor {
     }
 
     /// Sets an operation's type, key and value.
-    pub fn set_operation(&mut self, place: usize, access: &Access) {
+    pub fn set_operation(&mut self, index: usize, access: &Access) {
         let word =
             |text: &str| text.chars().filter(|c| !c.is_whitespace()).take(KEY_VALUE_CHARS_MAX).collect::<String>();
         let (key, value) = (word(&access.key), word(&access.value));
-        let key = if key.is_empty() { self.operations[place].access.key.clone() } else { key };
+        let key = if key.is_empty() { self.operations[index].access.key.clone() } else { key };
         // A write needs a value.
         let value = if access.is_write && value.is_empty() { self.lowest_unused_value() } else { value };
-        self.operations[place].access = Access { is_write: access.is_write, key, value };
+        self.operations[index].access = Access { is_write: access.is_write, key, value };
     }
 
     /// Returns the lowest unused number.
@@ -214,14 +214,14 @@ impl HistoryEditor {
     }
 
     /// Adds an operation in a process's widest gap, or returns why it can't.
-    pub fn add_operation(&mut self, by: u8, writes: bool) -> Result<(), &'static str> {
+    pub fn add_operation(&mut self, process: u8, is_write: bool) -> Result<(), &'static str> {
         if self.operations.len() >= OPERATIONS_MAX {
             return Err("There is no room for more operations.");
         }
         let mut taken: Vec<(u32, u32)> = self
             .operations
             .iter()
-            .filter(|operation| operation.process == by)
+            .filter(|operation| operation.process == process)
             .map(|operation| (operation.from, self.operation_end_time(operation)))
             .collect();
         taken.push((self.exercise.until + 1, self.exercise.until + 1));
@@ -241,18 +241,17 @@ impl HistoryEditor {
         let length = NEW_OPERATION_DURATION.min(room);
         let from = widest.0 + (room - length) / 2;
         let key = self.operations.last().map_or_else(|| "x".to_owned(), |operation| operation.access.key.clone());
-        let value = if writes { self.lowest_unused_value() } else { String::new() };
-        let operation =
-            Operation { process: by, access: Access { is_write: writes, key, value }, from, to: Some(from + length) };
+        let value = if is_write { self.lowest_unused_value() } else { String::new() };
+        let operation = Operation { process, access: Access { is_write, key, value }, from, to: Some(from + length) };
         self.apply_undoable_change(|editor| editor.operations.push(operation));
         self.selected = Some(self.operations.len() - 1);
         Ok(())
     }
 
     /// Removes the operation at an index.
-    pub fn remove_operation(&mut self, place: usize) {
-        if place < self.operations.len() {
-            self.apply_undoable_change(|editor| drop(editor.operations.remove(place)));
+    pub fn remove_operation(&mut self, index: usize) {
+        if index < self.operations.len() {
+            self.apply_undoable_change(|editor| drop(editor.operations.remove(index)));
             self.selected = None;
         }
     }
@@ -263,8 +262,8 @@ mod tests {
     use super::*;
     use check::history::Level;
 
-    fn operation(by: u8, access: &str, from: u32, to: u32) -> Operation {
-        Operation { process: by, access: access.parse().unwrap(), from, to: Some(to) }
+    fn operation(process: u8, access: &str, from: u32, to: u32) -> Operation {
+        Operation { process, access: access.parse().unwrap(), from, to: Some(to) }
     }
 
     fn editor() -> HistoryEditor {
@@ -285,8 +284,8 @@ mod tests {
         })
     }
 
-    fn span(editor: &HistoryEditor, place: usize) -> (u32, Option<u32>) {
-        (editor.operations[place].from, editor.operations[place].to)
+    fn span(editor: &HistoryEditor, index: usize) -> (u32, Option<u32>) {
+        (editor.operations[index].from, editor.operations[index].to)
     }
 
     #[test]
@@ -302,10 +301,10 @@ mod tests {
             (1, DragHandle::From, 99, (68, Some(70))),
             (2, DragHandle::Whole, 60, (60, Some(80))),
         ];
-        for (place, grip, to, expected) in cases {
+        for (index, handle, to, expected) in cases {
             let mut editor = editor();
-            editor.drag_operation(place, grip, to);
-            assert_eq!(span(&editor, place), expected, "{place} {grip:?} to {to}");
+            editor.drag_operation(index, handle, to);
+            assert_eq!(span(&editor, index), expected, "{index} {handle:?} to {to}");
         }
     }
 

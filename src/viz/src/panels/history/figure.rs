@@ -11,8 +11,8 @@ use crate::stage::words;
 /// Renders the figure, with the history encoded in `data-board` for the script that mounts it. If it answers a
 /// `question`, the verdicts are collapsed and the picture doesn't give them away.
 pub fn render_history_figure(exercise: &HistoryExercise, question: Option<&str>) -> String {
-    let verdicts = Verdicts::judge(exercise, &exercise.operations);
-    let told = render_verdict_list(&verdicts, &exercise.processes);
+    let verdicts = Verdicts::check(exercise, &exercise.operations);
+    let verdict_items = render_verdict_list(&verdicts, &exercise.processes);
     let verdicts = if question.is_some() { verdicts.without_highlights() } else { verdicts };
     let picture = HistoryPicture {
         exercise,
@@ -40,7 +40,7 @@ pub fn render_history_figure(exercise: &HistoryExercise, question: Option<&str>)
                 (picture.draw(PictureWidth::Narrow, "only-narrow"))
             }
             p.stage-key { span { "Solid: a write" } span { "Hollow: a read" } span { "Arrow: whose write it found" } span { "Pin: where it can take effect" } span { "Framed: no pins fit" } }
-            @let verdicts = html! { ul.board-verdicts data-part="board-verdicts" aria-label="Verdicts" { (told) } };
+            @let verdicts = html! { ul.board-verdicts data-part="board-verdicts" aria-label="Verdicts" { (verdict_items) } };
             @match question {
                 Some(question) => details.board-judge data-asked=(question) { summary { "The verdicts" } (verdicts) },
                 None => (verdicts),
@@ -114,8 +114,8 @@ mod tests {
     use check::history::Level;
 
     fn exercise() -> HistoryExercise {
-        let operation = |by, access: &str, from, to| history_exercise::Operation {
-            process: by,
+        let operation = |process, access: &str, from, to| history_exercise::Operation {
+            process,
             access: access.parse().unwrap(),
             from,
             to,
@@ -144,7 +144,7 @@ mod tests {
     }
 
     #[test]
-    fn a_plate_reads_without_a_script_and_holds_its_history() {
+    fn a_figure_reads_without_a_script_and_holds_its_history() {
         let html = render_history_figure(&exercise(), None);
         if let Ok(dir) = std::env::var("POSTERS") {
             std::fs::write(format!("{dir}/history.html"), &html).unwrap();

@@ -93,10 +93,7 @@ pub fn client_number(name: &str) -> Option<&str> {
 }
 
 /// Draws a history for a width of `room` px.
-pub fn draw_file_history(
-    CheckedHistory { strip, bars, size, core_size: core, .. }: &CheckedHistory,
-    room: f32,
-) -> Markup {
+pub fn draw_file_history(CheckedHistory { strip, bars, size, core_size, .. }: &CheckedHistory, room: f32) -> Markup {
     let (has_keys, is_narrow) = (bars.iter().any(|bar| bar.key != bars[0].key), room < 600.0);
     let label = |bar: &Bar| {
         // Solid and hollow bars already show the type.
@@ -124,7 +121,8 @@ pub fn draw_file_history(
     let conflicting =
         placed.iter().filter(|one| one.bar.role == Role::Core).map(|one| (left + one.from, left + one.to));
     let conflict = conflicting.reduce(|all, one| (all.0.min(one.0), all.1.max(one.1)));
-    let enlarged = if *core > 0 { "those that can’t be ordered, which are listed below" } else { "the first ones" };
+    let enlarged =
+        if *core_size > 0 { "those that can’t be ordered, which are listed below" } else { "the first ones" };
     let canvas = &mut Canvas::new((right + RIGHT_MARGIN, bottom + 2.0), Metrics::DESK);
     for who in &names {
         canvas.styled_text(Anchor::start(point(1.0, lane_y(who))), &lane_name(who, "", &[]));
@@ -146,7 +144,7 @@ pub fn draw_file_history(
             @for who in &names {
                 path.board-lane d={ "M" (Coord(left)) " " (Coord(lane_y(who))) "H" (Coord(right)) } {}
             }
-            @for one in &placed { (draw_bar(canvas, one, left, right, lane_y(&one.bar.process), *core > 0)) }
+            @for one in &placed { (draw_bar(canvas, one, left, right, lane_y(&one.bar.process), *core_size > 0)) }
             (canvas.finish(&mut AnchorMemory::default()))
         }
     }

@@ -57,10 +57,10 @@ mod tests {
     use super::*;
 
     #[test]
-    fn pins_fit_exactly_where_the_judge_says_so_and_stand_in_their_bars() {
+    fn pins_fit_exactly_where_the_checker_says_so_and_are_inside_their_bars() {
         let names = ["A", "B", "C"].map(str::to_owned);
-        let operation = |by, access: &str, from: u32, long| Operation {
-            process: by,
+        let operation = |process, access: &str, from: u32, long| Operation {
+            process,
             access: access.parse().unwrap(),
             from,
             to: Some(from + long),

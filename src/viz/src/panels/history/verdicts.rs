@@ -37,7 +37,7 @@ pub(crate) const fn consistency_model_name(level: Level) -> &'static str {
 
 impl Verdicts {
     /// Checks `operations` against `exercise.levels`.
-    pub fn judge(exercise: &HistoryExercise, operations: &[Operation]) -> Self {
+    pub fn check(exercise: &HistoryExercise, operations: &[Operation]) -> Self {
         let history = history_exercise::to_history(&exercise.processes, operations);
         let Some(report) = history_exercise::check_levels(&history, &exercise.levels) else { return Self::default() };
         let mut found = Self::default();
@@ -82,11 +82,11 @@ impl Verdicts {
             rows.map(|(level, ..)| consistency_model_name(*level).to_lowercase()).collect::<Vec<_>>()
         };
         let (yes, no) = (named(true), named(false));
-        let said = |what: &str, models: &[String]| match models {
+        let sentence = |what: &str, models: &[String]| match models {
             [] => String::new(),
             models => [what, &spoken(models), ". "].concat(),
         };
-        [said("Holds: ", &yes), said("Does not hold: ", &no)].concat().trim_end().to_owned()
+        [sentence("Holds: ", &yes), sentence("Does not hold: ", &no)].concat().trim_end().to_owned()
     }
 }
 
@@ -141,8 +141,12 @@ mod tests {
 
     #[test]
     fn the_window_is_that_of_the_model_that_is_explained() {
-        let operation =
-            |by, access: &str, from, to| Operation { process: by, access: access.parse().unwrap(), from, to: Some(to) };
+        let operation = |process, access: &str, from, to| Operation {
+            process,
+            access: access.parse().unwrap(),
+            from,
+            to: Some(to),
+        };
         let exercise = HistoryExercise {
             id: "b".into(),
             title: String::new(),
@@ -158,13 +162,13 @@ mod tests {
             levels: vec![Level::Linearizable, Level::Sequential],
             challenge: None,
         };
-        let verdicts = Verdicts::judge(&exercise, &exercise.operations);
+        let verdicts = Verdicts::check(&exercise, &exercise.operations);
         assert_eq!((verdicts.conflicting_ops.as_slice(), verdicts.conflict_span), ([0, 1].as_slice(), Some((0, 30))));
         assert_eq!(verdicts.rows[0].2, "B read nothing after A's write of 1 had returned.");
         assert_eq!(verdicts.screen_reader_text(), "Holds: sequential. Does not hold: linearizable.");
         let html = render_verdict_list(&verdicts, &exercise.processes).into_string();
         assert!(html.contains("data-level=\"sequential\" data-holds=\"yes\""), "{html}");
-        let fine = Verdicts::judge(&exercise, &exercise.operations[..1]);
+        let fine = Verdicts::check(&exercise, &exercise.operations[..1]);
         assert_eq!(
             (fine.conflicting_ops.len(), fine.conflict_span, fine.screen_reader_text().as_str()),
             (0, None, "Holds: linearizable and sequential.")

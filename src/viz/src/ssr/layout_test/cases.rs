@@ -25,9 +25,9 @@ pub(super) enum Variant {
 /// Calls `visit` with a lab in each of its states.
 pub(super) fn for_each_state(block: &LabBlock, seeds: u64, visit: &mut dyn FnMut(&Variant, &LabState)) {
     let (point, end) = (point_time(block), block.lab.scenario.until);
-    let said = block.lesson_text.sentences.iter().map(|said| said.at);
+    let sentence_times = block.lesson_text.sentences.iter().map(|sentence| sentence.at);
     let moments: BTreeSet<Time> =
-        said.chain([block.lab.poster, point]).chain(block.linked_moments.iter().copied()).collect();
+        sentence_times.chain([block.lab.poster, point]).chain(block.linked_moments.iter().copied()).collect();
     let last = moments.last().map_or(end, |last| end.min(Time(last.0.max(4_000_000) * 3 / 2)));
     let mut play = |variant: Variant, state: LabState, moments: &[Time]| {
         for at in moments {
@@ -60,7 +60,11 @@ pub(super) fn for_each_state(block: &LabBlock, seeds: u64, visit: &mut dyn FnMut
 
 /// Returns the moment at which a lab has made its point.
 pub(super) fn point_time(block: &LabBlock) -> Time {
-    block.lesson_text.answer_time.or(block.lesson_text.sentences.last().map(|said| said.at)).unwrap_or(block.lab.poster)
+    block
+        .lesson_text
+        .answer_time
+        .or(block.lesson_text.sentences.last().map(|sentence| sentence.at))
+        .unwrap_or(block.lab.poster)
 }
 
 fn start(block: &LabBlock, settings: &[(&str, &str)]) -> LabState {

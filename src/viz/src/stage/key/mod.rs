@@ -183,8 +183,8 @@ pub fn render_whole_legend(state: &LabState) -> Markup {
 pub(crate) fn find_expected_entries(state: &LabState) -> String {
     const EXPECTED_MAX: usize = 4;
     let mut all = Vec::new();
-    for said in &state.lesson_text.sentences {
-        state.seek(said.at);
+    for sentence in &state.lesson_text.sentences {
+        state.seek(sentence.at);
         all.extend(all_entries(state, crate::stage::picture::wide_viewport(state)));
     }
     all.sort_by_key(|entry| entry.rank);

@@ -275,7 +275,7 @@ impl LegendSymbol {
     fn symbol_and_label(self, snapshot: &Snapshot, has_rows: bool) -> (Markup, &'static str) {
         let view = &snapshot.view;
         let arrow = |class: &str| html! { g.is-related.(class) transform="translate(10)" { path.link d="M-20 0h10" {} path.vote-head d=(ARROWHEAD_PATH) {} } };
-        let someone = |told| html! { g.(outcome_class(told)) transform="scale(.5)" { (draw_person_icon()) } };
+        let someone = |outcome| html! { g.(outcome_class(outcome)) transform="scale(.5)" { (draw_person_icon()) } };
         let voting = |vote: &'static str, other: &'static str| if view.elects_by_vote { vote } else { other };
         let message = |kind: MessageShape| draw_message_shape(&kind, 0.0, true);
         match self {

@@ -141,11 +141,11 @@ fn only_the_writes_that_a_stale_writer_never_read_are_struck_out() {
 
 #[test]
 fn turns_after_the_verdict_are_only_counted() {
-    let said = words(&lab("the-sleeper", &[]), 16_000);
+    let text = words(&lab("the-sleeper", &[]), 16_000);
     for part in ["later, 970 should be 950|", "|paused for 12.0 s|"] {
-        assert!(said.contains(part), "{part}: {said}");
+        assert!(text.contains(part), "{part}: {text}");
     }
-    assert!(!said.contains("|#5|") && said.matches("should be").count() == 1, "{said}");
+    assert!(!text.contains("|#5|") && text.matches("should be").count() == 1, "{text}");
     assert!(words(&lab("the-sleeper", &[]), 13_400).contains("|990 should be 970|"));
 }
 
@@ -198,15 +198,15 @@ fn the_key_of_a_year_has_the_marks_that_are_drawn() {
 
 #[test]
 fn outages_that_are_close_together_are_each_named_in_full() {
-    let said = words(&lab("four-machines", &[]), 14_600);
-    assert!(said.contains("|B+C|A+D|A+D|B+C|B+C+D|"), "{said}");
+    let text = words(&lab("four-machines", &[]), 14_600);
+    assert!(text.contains("|B+C|A+D|A+D|B+C|B+C+D|"), "{text}");
 }
 
 #[test]
 fn traffic_follows_the_hot_key_at_once_and_only_a_full_queue_spills() {
     let state = lab("twice-the-machines", &[]);
-    let said = words(&state, 4_000);
-    assert!(!said.contains("|0/s|") && !said.contains("|0% so far|"), "{said}");
+    let text = words(&state, 4_000);
+    assert!(!text.contains("|0/s|") && !text.contains("|0% so far|"), "{text}");
     assert_eq!([0, 3_000].map(|at| key_words(&state, at).contains(&"refused".to_owned())), [false, true]);
 }
 
@@ -250,12 +250,12 @@ fn every_process_has_a_place_in_the_picture_whatever_the_faults_and_the_room() {
     ];
     assert!(labs().count() >= 45);
     for (block, seed) in labs().flat_map(|block| (0..3).map(move |seed| (block, seed))) {
-        let (state, dice) = (start_lab_with_settings(block, &[]), &mut SeededRng::new(seed));
+        let (state, rng) = (start_lab_with_settings(block, &[]), &mut SeededRng::new(seed));
         let (nodes, end) = (block.lab.scenario.nodes.len() as u64, block.lab.scenario.until.0.min(12_000_000));
         for nth in 0..=8 {
             state.seek(Time(end * nth / 8));
-            let [one, other] = [(); 2].map(|()| ProcessId(dice.in_range(0, nodes - 1) as u8).into());
-            state.apply_action(match dice.in_range(0, 5) {
+            let [one, other] = [(); 2].map(|()| ProcessId(rng.in_range(0, nodes - 1) as u8).into());
+            state.apply_action(match rng.in_range(0, 5) {
                 0 => Action::Crash(one),
                 1 => Action::Pause(one),
                 2 => Action::Cut { from: one, to: other, both_ways: true },
@@ -323,10 +323,10 @@ fn the_largest_systems_of_each_kind_can_be_drawn() {
 
 #[test]
 fn a_probe_is_lost_only_in_a_direction_that_is_cut() {
-    let crosses = |both| {
+    let crosses = |both_ways| {
         let text = "id = 'a'\ntitle = 'A'\ncaption = 'A.'\nuntil = '4s'\nprotocol = 'gossip'\nnodes = ['A', 'B']";
         let (mut lab, _) = course::lab_file::parse("a", text).unwrap();
-        let action = Action::Cut { from: ProcessId(0).into(), to: ProcessId(1).into(), both_ways: both };
+        let action = Action::Cut { from: ProcessId(0).into(), to: ProcessId(1).into(), both_ways };
         lab.scenario.script.push(model::scenario::Scheduled { at: ms(1), by: sim::Initiator::Lesson, action });
         let run = lab.start();
         let picture = Drawing::first_supported_by(&run);
@@ -401,13 +401,13 @@ fn a_polled_record_is_marked_as_part_of_the_batch() {
 fn without_the_autoscaler_no_machine_is_new_and_requests_still_fail_at_the_end() {
     for (zone, is_lost) in [("1", false), ("3", true)] {
         let state = lab("the-autoscaler", &[("load.control.zone", zone)]);
-        let said = words(&state, 60_000);
+        let text = words(&state, 60_000);
         let Some(SceneView::Zones(view)) = state.with_run(|run| run.scene(state.lesson_text.stake.scene().unwrap()))
         else {
             panic!("no zones")
         };
         assert_eq!(key_words(&state, 60_000).contains(&"new".to_owned()), !is_lost);
-        assert_eq!(said.contains("no machine is added"), is_lost, "{said}");
+        assert_eq!(text.contains("no machine is added"), is_lost, "{text}");
         let result = &view.designs.all[0].result;
         assert!(result.ends_with(if is_lost { "%, still failing" } else { "%, recovered" }), "{result}");
     }
@@ -434,30 +434,30 @@ fn a_power_cut_is_marked_as_survived_only_if_the_service_stayed_up() {
 fn an_unfenced_read_opens_a_window_that_lasts_until_its_write() {
     let state = lab("the-numbers", &[]);
     for at in [11_300, 11_800] {
-        let (key, said) = (key_words(&state, at), words(&state, at));
-        assert!(key.contains(&"not recorded".to_owned()) && said.contains("but not of reads"), "{at}: {said}");
-        assert_ne!(key.contains(&"the book hasn’t seen token 2".to_owned()), said.contains("hasn’t seen"), "{said}");
+        let (key, text) = (key_words(&state, at), words(&state, at));
+        assert!(key.contains(&"not recorded".to_owned()) && text.contains("but not of reads"), "{at}: {text}");
+        assert_ne!(key.contains(&"the book hasn’t seen token 2".to_owned()), text.contains("hasn’t seen"), "{text}");
     }
 }
 
 #[test]
 fn the_rightful_holder_is_not_blamed_for_a_stale_write() {
-    let said = words(&solved_challenge_lab("one-pause"), 12_000);
-    assert!(said.contains("A wrote from a stale balance") && !said.contains("B thinks"), "{said}");
+    let text = words(&solved_challenge_lab("one-pause"), 12_000);
+    assert!(text.contains("A wrote from a stale balance") && !text.contains("B thinks"), "{text}");
 }
 
 #[test]
 fn a_write_that_outlives_its_sender_is_sent_before_the_crash_and_keeps_its_token() {
-    let said = words(&solved_challenge_lab("the-right-pause"), 6_000);
+    let text = words(&solved_challenge_lab("the-right-pause"), 6_000);
     for part in [
         "|sends its write, crashes|",
         "|late write|",
         "|token 1 ≥ 0: accepted|",
         "a gap between B’s read and its write",
     ] {
-        assert!(said.contains(part), "{part}: {said}");
+        assert!(text.contains(part), "{part}: {text}");
     }
-    assert!(!said.contains("B thinks"), "{said}");
+    assert!(!text.contains("B thinks"), "{text}");
 }
 
 #[test]
@@ -492,13 +492,13 @@ fn copies_of_a_hot_key_say_what_a_write_costs() {
 
 #[test]
 fn a_lone_accusers_timeout_is_held_against_the_stall() {
-    let said = |lifeguard| words(&lab("the-accuser", &[("gossip.lifeguard", lifeguard)]), 16_000);
+    let text = |lifeguard| words(&lab("the-accuser", &[("gossip.lifeguard", lifeguard)]), 16_000);
     assert!(!words(&lab("fast-and-fair", &[]), 28_000).contains("within a stall"), "it has done no harm");
-    assert!(said("false").contains("|6.8 s: ends within a stall|"), "{}", said("false"));
+    assert!(text("false").contains("|6.8 s: ends within a stall|"), "{}", text("false"));
     assert!(
-        said("true").contains("|40.8 s: outlasts a stall|") && said("true").contains("|6.8 s|"),
+        text("true").contains("|40.8 s: outlasts a stall|") && text("true").contains("|6.8 s|"),
         "{}",
-        said("true")
+        text("true")
     );
 }
 
@@ -508,11 +508,11 @@ fn probing_costs_a_node_the_same_in_a_small_cluster_as_in_a_large_one() {
     assert!(words(&state, 8_000).contains("|100|2|…|"));
     for nodes in ["100", "30", "10"] {
         state.set_setting("gossip.nodes", nodes).unwrap();
-        let said = words(&state, 20_000);
+        let text = words(&state, 20_000);
         let figures = state.with_run(|run| run.summary()).figures;
         let seconds = figures.iter().find(|figure| figure.name == "Seconds to find out").unwrap().value;
         columns.insert(0, format!("|{nodes}|2|{seconds} s"));
-        assert!(said.contains(&columns.concat()), "{columns:?}: {said}");
+        assert!(text.contains(&columns.concat()), "{columns:?}: {text}");
     }
     state.set_setting("network.loss", "10%").unwrap();
     assert!(words(&state, 20_000).contains("|try another size|"), "runs with other assumptions aren't compared");
@@ -526,8 +526,8 @@ fn membership_lab(id: &str) -> LabState {
 }
 
 /// Returns the role of one of four servers. The roles are a membership scene's last words.
-fn role_in_ring(said: &str, server: usize) -> &str {
-    said.rsplit('|').nth(4 - server).unwrap_or_default()
+fn role_in_ring(text: &str, server: usize) -> &str {
+    text.rsplit('|').nth(4 - server).unwrap_or_default()
 }
 
 #[test]
@@ -535,16 +535,16 @@ fn a_voter_that_never_starts_raises_the_majority_and_stops_writes() {
     let state = membership_lab("the-typo");
     assert!(words(&state, 2_400).contains("|C crashes|A|B|C|go on|2 up, needs 2|"), "{}", words(&state, 2_400));
     assert!(!words(&state, 2_400).contains("|stop"));
-    let said = words(&state, 9_000);
+    let text = words(&state, 9_000);
     let stuck = "|add D|never started|A|B|C|D|stop for 4.0 s|2 up, needs 3|remove D|refused: that needs a majority too|C is up|A|B|C|D|back after 0.4 s|";
-    assert!(said.contains(stuck), "{said}");
+    assert!(text.contains(stuck), "{text}");
 }
 
 #[test]
 fn a_learner_has_a_seat_but_doesnt_count_until_it_is_promoted() {
-    let said = words(&membership_lab("remove-first"), 9_000);
+    let text = words(&membership_lab("remove-first"), 9_000);
     let last = "|add D|as learner|A|B|D|go on|2 up, needs 2|promote D|A|B|D|go on|3 up, needs 2|";
-    assert!(said.contains(last) && !said.contains("|stop") && !said.contains("refused"), "{said}");
+    assert!(text.contains(last) && !text.contains("|stop") && !text.contains("refused"), "{text}");
 }
 
 #[test]
@@ -562,13 +562,13 @@ fn a_voter_that_is_cut_off_doesnt_count_and_loads_no_snapshot() {
     let state = membership_lab("remove-first");
     state.seek(ms(7_000));
     assert!(state.apply_action(Action::Isolate(ProcessId(0).into())));
-    let said = words(&state, 8_500);
+    let text = words(&state, 8_500);
     assert!(
-        said.contains("|A is cut off|B|D|A|stop for 0.")
-            && said.contains("|needs a new leader|B is elected|B|D|A|go on|"),
-        "{said}"
+        text.contains("|A is cut off|B|D|A|stop for 0.")
+            && text.contains("|needs a new leader|B is elected|B|D|A|go on|"),
+        "{text}"
     );
-    assert!(role_in_ring(&said, 0) == "cut off" && !said.contains("loads snapshot"), "{said}");
+    assert!(role_in_ring(&text, 0) == "cut off" && !text.contains("loads snapshot"), "{text}");
 }
 
 #[test]
@@ -576,11 +576,11 @@ fn a_cut_between_two_voters_stops_writes_until_their_link_is_healed() {
     let (state, a, b) = (membership_lab("remove-first"), ProcessId(0), ProcessId(1));
     state.seek(ms(3_000));
     assert!(state.apply_action(Action::Isolate(a.into())));
-    let said = words(&state, 3_500);
-    assert!(said.contains("|A is cut off|B|A|stop for 0.5 s|has 1, needs 2|"), "{said}");
+    let text = words(&state, 3_500);
+    assert!(text.contains("|A is cut off|B|A|stop for 0.5 s|has 1, needs 2|"), "{text}");
     assert!(state.apply_action(Action::Heal { from: a.into(), to: b.into(), both_ways: true }));
-    let said = words(&state, 4_900);
-    assert!(said.contains("|has 1, needs 2|link healed|A|B|") && !said.contains("wait"), "{said}");
+    let text = words(&state, 4_900);
+    assert!(text.contains("|has 1, needs 2|link healed|A|B|") && !text.contains("wait"), "{text}");
 }
 
 #[test]
@@ -590,8 +590,8 @@ fn a_cut_that_is_wholly_healed_keeps_its_row_and_no_longer_counts() {
     assert!(state.apply_action(Action::Isolate(ProcessId(0).into())));
     state.seek(ms(3_500));
     assert!(state.apply_action(Action::HealAll));
-    let said = words(&state, 4_900);
-    assert!(said.contains("|A is cut off|B|A|") && role_in_ring(&said, 0) != "cut off", "{said}");
+    let text = words(&state, 4_900);
+    assert!(text.contains("|A is cut off|B|A|") && role_in_ring(&text, 0) != "cut off", "{text}");
 }
 
 #[test]
@@ -615,8 +615,8 @@ fn a_stall_belongs_to_the_step_that_caused_it() {
     state.seek(ms(2_000));
     let remove_leader = model::Op::Admin(model::op::Admin::Remove(ProcessId(0)));
     assert!(state.apply_action(Action::Request { to: ProcessId(0).into(), op: remove_leader }));
-    let said = words(&state, 5_000);
-    assert!(said.contains("|go on|2 up, needs 2|remove A|B|C|stop for 3.0 s|1 up, needs 2|"), "{said}");
+    let text = words(&state, 5_000);
+    assert!(text.contains("|go on|2 up, needs 2|remove A|B|C|stop for 3.0 s|1 up, needs 2|"), "{text}");
     assert!(!words(&solved_challenge_lab("replace-two"), 12_000).contains("|stop"));
 }
 
@@ -638,9 +638,9 @@ fn each_copy_of_a_hot_key_shows_its_writes() {
 #[test]
 fn each_version_of_a_migration_has_one_bar_that_overlaps_the_next() {
     let state = solved_challenge_lab("six-steps");
-    let said = words(&state, 13_200);
+    let text = words(&state, 13_200);
     for name in ["|old|", "|writes both|", "|reads new|", "|new only|"] {
-        assert_eq!(said.matches(name).count(), 1, "{name}: {said}");
+        assert_eq!(text.matches(name).count(), 1, "{name}: {text}");
     }
     assert!(key_words(&state, 13_200).iter().any(|words| words.starts_with("both in use")));
     assert!(!words(&lab("the-rename", &[]), 9_000).contains("overlap"), "one change keeps a lane for each instance");
@@ -651,8 +651,8 @@ fn later_turns_raise_the_highest_token_where_reads_are_fenced_too() {
     let state = lab("the-numbers", &[("coordination.rules.fence_writes_only", "false")]);
     state.seek(ms(14_000));
     assert!(state.apply_action(Action::Pause(ProcessId(3).into())));
-    let said = words(&state, 14_000);
-    assert_eq!(said.matches("|#4|").count(), 2, "{said}");
+    let text = words(&state, 14_000);
+    assert_eq!(text.matches("|#4|").count(), 2, "{text}");
 }
 
 #[test]
@@ -668,9 +668,9 @@ fn designs_that_were_tried_get_the_bill_that_a_run_at_the_new_price_has() {
     state.set_setting("fleet.machines", "2").unwrap();
     words(&state, 14_600);
     state.set_setting("fleet.prices.hour_down", "20000").unwrap();
-    let said = words(&state, 14_600);
+    let text = words(&state, 14_600);
     let alone = words(&lab("your-year", &[("fleet.prices.hour_down", "20000")]), 14_600);
-    assert!(alone.contains("|€1,121,500|") && said.contains("|€1,121,500|") && said.contains("|€183,050|"), "{said}");
+    assert!(alone.contains("|€1,121,500|") && text.contains("|€1,121,500|") && text.contains("|€183,050|"), "{text}");
 }
 
 #[test]
@@ -691,8 +691,8 @@ fn a_result_that_covers_less_time_than_another_says_so_and_has_no_bar() {
 
 #[test]
 fn only_the_list_that_survives_is_said_to_have_won() {
-    let said = words(&lab("the-list", &[("merge.lists", "newer_wins")]), 1_560);
-    assert!(said.matches("’s list won|").count() == 1 && said.contains("ignored|"), "{said}");
+    let text = words(&lab("the-list", &[("merge.lists", "newer_wins")]), 1_560);
+    assert!(text.matches("’s list won|").count() == 1 && text.contains("ignored|"), "{text}");
 }
 
 #[test]
@@ -700,8 +700,8 @@ fn the_remark_about_a_wrong_balance_follows_later_turns_even_after_another_fault
     let state = lab("the-sleeper", &[]);
     state.seek(ms(16_000));
     assert!(state.apply_action(Action::Pause(ProcessId(3).into())));
-    let said = words(&state, 16_000);
-    assert!(said.contains("|970 should be 950|") && !said.contains("should be 970"), "{said}");
+    let text = words(&state, 16_000);
+    assert!(text.contains("|970 should be 950|") && !text.contains("should be 970"), "{text}");
 }
 
 #[test]
@@ -727,15 +727,15 @@ fn a_transaction_takes_one_snapshot_and_none_at_read_committed() {
 fn splitting_pays_only_if_it_saves_more_than_it_adds() {
     for (services, adds, verdict) in [("2", "|adds €11k in ", "|so it pays"), ("5", "|adds €44k in ", "doesn’t pay")]
     {
-        let said = words(&lab("the-bill", &[("programs.number.0.value", services)]), 1_000);
-        assert!(said.contains(adds) && said.contains(verdict), "{said}");
+        let text = words(&lab("the-bill", &[("programs.number.0.value", services)]), 1_000);
+        assert!(text.contains(adds) && text.contains(verdict), "{text}");
     }
 }
 
 #[test]
 fn only_the_service_that_can_decline_decides_an_order() {
-    let said = words(&solved_challenge_lab("choose-the-calls"), 9_000);
-    assert_eq!(["decides the order", "decides nothing"].map(|part| said.matches(part).count()), [1, 2], "{said}");
+    let text = words(&solved_challenge_lab("choose-the-calls"), 9_000);
+    assert_eq!(["decides the order", "decides nothing"].map(|part| text.matches(part).count()), [1, 2], "{text}");
     let state = lab("choose-the-calls", &[("programs.service.1.asked", "later")]);
     assert!(words(&state, 10_090).contains("said no to 5 orders, too late"), "{}", words(&state, 10_090));
 }
@@ -752,8 +752,8 @@ fn the_first_stage_is_held_against_the_alarm() {
 #[test]
 fn confirmations_are_drawn_only_where_they_shorten_the_suspicion() {
     for (lifeguard, is_drawn) in [("true", true), ("false", false)] {
-        let said = words(&lab("fast-and-fair", &[("gossip.lifeguard", lifeguard)]), 36_000);
-        assert_eq!(said.contains("nodes confirm it"), is_drawn, "{said}");
+        let text = words(&lab("fast-and-fair", &[("gossip.lifeguard", lifeguard)]), 36_000);
+        assert_eq!(text.contains("nodes confirm it"), is_drawn, "{text}");
     }
 }
 
@@ -780,9 +780,9 @@ fn lamps_that_failed_orders_took_are_counted() {
 
 #[test]
 fn a_lock_and_an_election_say_how_long_they_took() {
-    let said = words(&lab("three-coordinators", &[]), 1_500);
+    let text = words(&lab("three-coordinators", &[]), 1_500);
     for part in ["|locked for 710 ms|", "|C3 takes over after 3", "on links that take 100 ms|"] {
-        assert!(said.contains(part), "{part}: {said}");
+        assert!(text.contains(part), "{part}: {text}");
     }
 }
 
@@ -806,6 +806,6 @@ fn no_choice_of_calls_passes_unless_stock_is_synchronous() {
 
 #[test]
 fn a_database_that_asks_its_peer_is_seen_to_ask_once() {
-    let said = words(&lab("the-deadline", &[("commit.in_doubt", "ask")]), 3_200);
-    assert_eq!(said.matches("|asks North|").count(), 1, "{said}");
+    let text = words(&lab("the-deadline", &[("commit.in_doubt", "ask")]), 3_200);
+    assert_eq!(text.matches("|asks North|").count(), 1, "{text}");
 }

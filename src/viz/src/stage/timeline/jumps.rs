@@ -106,7 +106,7 @@ pub fn jump_to_landmark(state: &LabState, kind: Landmark, on: bool) {
     };
     state.seek(stop.at);
     state.pan_zoom_to(stop.at);
-    let said = [stop.text.as_str(), ", at ", &state.format_time(stop.at), "."].concat();
+    let announcement = [stop.text.as_str(), ", at ", &state.format_time(stop.at), "."].concat();
     state.announcement.set(String::new());
-    state.notice.set(said);
+    state.notice.set(announcement);
 }

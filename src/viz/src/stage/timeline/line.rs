@@ -29,8 +29,9 @@ impl TimelineScale {
     pub(crate) fn of(state: &LabState, snapshot: &Snapshot) -> Self {
         // Cover the first seconds of playback too, so that the timeline doesn't rescale at once.
         let first = Time(FIRST_US / u64::from(state.lab().slowdown).max(1));
-        let told = state.lesson_text.sentences.last().map_or(Time::ZERO, |said| said.at).max(state.lab().poster);
-        let story = scripted::last_scripted_time(state).max(told).max(first);
+        let narrated_until =
+            state.lesson_text.sentences.last().map_or(Time::ZERO, |sentence| sentence.at).max(state.lab().poster);
+        let story = scripted::last_scripted_time(state).max(narrated_until).max(first);
         let calendar = snapshot.view.calendar;
         let span = calendar.map_or_else(
             || super::end_time_for_story(story, snapshot.overview.simulated_until, snapshot.end),

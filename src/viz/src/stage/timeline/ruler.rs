@@ -57,10 +57,10 @@ fn draw_ticks(
 
 /// Formats a ruler label in ms, with one decimal if needed.
 pub(crate) fn tick_label(us: u64) -> String {
-    let mut said = (us / 1_000).to_string();
+    let mut label = (us / 1_000).to_string();
     if !us.is_multiple_of(1_000) {
-        said.push('.');
-        said.push(char::from(b'0' + (us % 1_000 / 100) as u8));
+        label.push('.');
+        label.push(char::from(b'0' + (us % 1_000 / 100) as u8));
     }
-    said
+    label
 }

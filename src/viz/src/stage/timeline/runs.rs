@@ -90,10 +90,10 @@ pub fn switch_to_branch(state: &LabState, branch: usize) {
     state.refresh();
     let count = state.snapshot.with_untracked(|s| s.branches.len());
     let name = String::from(branch_letter(branch));
-    let said =
+    let description =
         if count > 1 { ["You look at run ", &name, "."].concat() } else { "There is one run so far.".to_owned() };
     state.announcement.set(String::new());
-    state.notice.set(said);
+    state.notice.set(description);
 }
 
 /// Seeks to where a new branch can start. Only acting in the past starts one, so from the latest time this rewinds to

@@ -84,10 +84,10 @@ pub(super) fn draw_upcoming_actions(
     labels: &[Option<PlacedLabel>],
 ) -> Markup {
     html! {
-        @for ((at, said), label) in all.iter().zip(labels) {
+        @for ((at, description), label) in all.iter().zip(labels) {
             line.line-coming x1=(scale.x_percent(*at)) x2=(scale.x_percent(*at)) y1=(if label.is_some() { 4 } else { 18 }) y2="45" aria-hidden="true" {}
             @if let Some(label) = label {
-                @let (button, objects) = (label.bounds.inflate(STEM_GAP, 0.0), skip_objects(said));
+                @let (button, objects) = (label.bounds.inflate(STEM_GAP, 0.0), skip_objects(description));
                 foreignObject x=(Percent(button.left / scale.width_px)) y="-2.5" width=(Coord(button.width())) height="24" {
                     button.coming.font-sans type="button" data-do="take-out" data-us=(at.0) disabled[!state.is_live()]
                         title="The lesson will do this. Press to skip it."

@@ -28,24 +28,31 @@ impl Outages {
     }
 
     pub(super) fn add(&mut self, system: &Programs, event: &Event<Programs>) {
-        let (Some(who), at) = (event.process, event.at) else { return };
+        let (Some(process), at) = (event.process, event.at) else { return };
         match &event.kind {
-            EventKind::Crashed { .. } | EventKind::Paused { .. } if self.first_since(who, at).is_none() => {
-                self.all.push((who, Outage { from: at, to: None, impact: OutageImpact::default() }));
+            EventKind::Crashed { .. } | EventKind::Paused { .. } if self.first_since(process, at).is_none() => {
+                self.all.push((process, Outage { from: at, to: None, impact: OutageImpact::default() }));
             }
-            EventKind::Restarted { .. } | EventKind::Resumed { .. } if let Some(outage) = self.first_since(who, at) => {
+            EventKind::Restarted { .. } | EventKind::Resumed { .. }
+                if let Some(outage) = self.first_since(process, at) =>
+            {
                 outage.to = Some(at);
             }
             EventKind::Sent {
                 to, message: Message::Request { request: Request::RunProgram(order, _), .. }, ..
             } => {
-                if who.0 >= system.nodes {
-                    self.pending.push(PendingOrder { client: who, number: order.number, placed_at: at, callee: None });
+                if process.0 >= system.nodes {
+                    self.pending.push(PendingOrder {
+                        client: process,
+                        number: order.number,
+                        placed_at: at,
+                        callee: None,
+                    });
                 } else {
                     self.set_callee(order.number, Some(*to));
                 }
             }
-            EventKind::Noted(note) => _ = self.add_note(&system.code.config, at, who, note),
+            EventKind::Noted(note) => _ = self.add_note(&system.code.config, at, process, note),
             _ => {}
         }
     }

@@ -56,7 +56,7 @@ pub(super) fn AttackSheet() -> impl IntoView {
         let number = progress.read_untracked().runs.len();
         session.open_encoded_run(lab, &code, format!("Run {number}, with {faults}"));
     };
-    let can_judge_clients = lab.with_untracked(|state| {
+    let can_check_linearizability = lab.with_untracked(|state| {
         let scenario = &state.lab().scenario;
         let promised = DeclaredPromise::decode(&state.lesson_text.attack).and_then(|it| it.promise.consistency);
         scenario.protocol.is_plain_store() && !scenario.clients.is_empty() && promised != Some(Level::Linearizable)
@@ -75,7 +75,7 @@ pub(super) fn AttackSheet() -> impl IntoView {
         _ if session.is_outdated(lab) => (None, "You’ve changed the lab since this attack.".to_owned()),
         (None, sentence)
             if progress.read().has_survived()
-                && can_judge_clients
+                && can_check_linearizability
                 && has_only_invariants()
                 && !session.plan.read().checks_linearizability =>
         {
@@ -88,7 +88,7 @@ pub(super) fn AttackSheet() -> impl IntoView {
         move || count_with_noun(FaultGroup::ALL.into_iter().map(|group| session.added_faults(group)).sum(), "fault");
     view! {
         <div class="attack" class:is-outdated=move || session.is_outdated(lab) data-running=move || progress.read().is_running>
-            <PlanOptions session can_judge_clients/>
+            <PlanOptions session can_check_linearizability/>
             <Tiles progress first=1 columns=25 open=move |number| session.open_run(lab, number)/>
             <p class="attack-counts"><span>{survived}" survived"</span>
                 <b>{move || session.shown_run.get().map(|name| format!("In the lab: {}", name.to_lowercase()))}</b>
@@ -112,8 +112,8 @@ pub(super) fn AttackSheet() -> impl IntoView {
 
 /// Returns the verdict's red badge, if it has one, and its sentence.
 fn verdict_badge_and_text(progress: &Progress, is_own_run: bool) -> (Option<String>, String) {
-    let (judged, broken) = (progress.runs.len(), progress.outcome_count(&Outcome::Broken));
-    let badge = Some(format!("Broken in run {judged}"));
+    let (checked_count, broken) = (progress.runs.len(), progress.outcome_count(&Outcome::Broken));
+    let badge = Some(format!("Broken in run {checked_count}"));
     if let Some(why) = &progress.failure {
         return (None, format!("The attack can’t go on: {why}."));
     }
@@ -135,13 +135,13 @@ fn verdict_badge_and_text(progress: &Progress, is_own_run: bool) -> (Option<Stri
         (true, 0) => "Nothing has broken so far. Each tile is one run, with its own faults.".to_owned(),
         (true, _) => "Looking for another failure.".to_owned(),
         (false, 0) if progress.has_survived() => {
-            format!("Survived {}. That’s evidence, not proof.", count_with_noun(judged, "run"))
+            format!("Survived {}. That’s evidence, not proof.", count_with_noun(checked_count, "run"))
         }
-        (false, 0) if judged < progress.total as usize => {
-            format!("Stopped after {}. None broke.", count_with_noun(judged, "run"))
+        (false, 0) if checked_count < progress.total as usize => {
+            format!("Stopped after {}. None broke.", count_with_noun(checked_count, "run"))
         }
         (false, 0) => "No run broke.".to_owned(),
-        (false, _) => format!("Broken in {broken} of {}.", count_with_noun(judged, "run")),
+        (false, _) => format!("Broken in {broken} of {}.", count_with_noun(checked_count, "run")),
     };
     let undecided = progress.undecided_note().filter(|_| !progress.is_running);
     (None, [sentence].into_iter().chain(undecided).collect::<Vec<_>>().join(" "))

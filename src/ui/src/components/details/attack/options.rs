@@ -13,7 +13,7 @@ use crate::components::context::use_lab;
 use crate::components::widgets::{aria_bool, target_value};
 
 #[component]
-pub(super) fn PlanOptions(session: Session, can_judge_clients: bool) -> impl IntoView {
+pub(super) fn PlanOptions(session: Session, can_check_linearizability: bool) -> impl IntoView {
     let (lab, plan) = (use_lab(), session.plan);
     let change = move |edit: &dyn Fn(&mut Plan)| {
         plan.update(edit);
@@ -62,7 +62,7 @@ pub(super) fn PlanOptions(session: Session, can_judge_clients: bool) -> impl Int
         <div class="attack-faults" role="group" aria-label="Kinds of fault">
             <span>{move || if has_own_faults() { "Besides its own faults:" } else { "With:" }}</span>
             {FaultGroup::ALL.into_iter().map(fault_switch).collect_view()}
-            {can_judge_clients.then(|| view! {
+            {can_check_linearizability.then(|| view! {
                 <label>
                     <input type="checkbox" prop:checked=move || plan.read().checks_linearizability on:change=move |_| change(&|plan| plan.checks_linearizability ^= true)/>
                     "Also check that what clients saw is linearizable"

@@ -133,7 +133,7 @@ impl Session {
         self.resume();
     }
 
-    /// Goes on with the runs that haven't been judged.
+    /// Goes on with the runs that haven't been checked.
     pub(super) fn resume(self) {
         let Some(target) = self.target.get_untracked() else { return };
         let (plan, done) = (self.plan.get_untracked(), self.progress.read_untracked().runs.len() as u32);
@@ -192,6 +192,6 @@ impl Session {
     }
 }
 
-fn target_of(state: &LabState, run: Scenario) -> Target {
-    Target { scenario: run, declared_promise: DeclaredPromise::decode(&state.lesson_text.attack) }
+fn target_of(state: &LabState, scenario: Scenario) -> Target {
+    Target { scenario, declared_promise: DeclaredPromise::decode(&state.lesson_text.attack) }
 }

@@ -19,16 +19,16 @@ fn read(drawn: &Markup) -> String {
 #[test]
 fn copies_are_what_machines_have_applied_and_clients_were_told_by_then() {
     let state = deposed_leader_lab();
-    for (at, held, told) in [
+    for (at, held, reply) in [
         (400, "nothing", "no request yet"),
         (900, "1", "x = 1 confirmed"),
         (1_500, "1", "x = 2 waiting…"),
         (3_000, "1", "x = 2 no answer"),
     ] {
         state.seek(ms(at));
-        let said = read(&copies::render_replica_values(&state, "x"));
-        assert!(said.starts_with(&format!("x at A {held} ")) && said.contains(told), "{said}");
-        assert_eq!(said.contains("log: 2 x at B 1 x"), at > 1_000, "{said}");
+        let text = read(&copies::render_replica_values(&state, "x"));
+        assert!(text.starts_with(&format!("x at A {held} ")) && text.contains(reply), "{text}");
+        assert_eq!(text.contains("log: 2 x at B 1 x"), at > 1_000, "{text}");
     }
 }
 
@@ -38,8 +38,8 @@ fn a_standstill_grows_only_while_nobody_can_commit() {
     state.lesson_text.stake = Stake { outage_label: Some("Stuck".into()), ..Stake::default() };
     let tenths = |at| {
         state.seek(ms(at));
-        let said = read(&standstill::render_total_stall_time(&state, "Stuck"));
-        said.split(' ').nth(2).unwrap().replace('.', "").parse::<u32>().unwrap()
+        let text = read(&standstill::render_total_stall_time(&state, "Stuck"));
+        text.split(' ').nth(2).unwrap().replace('.', "").parse::<u32>().unwrap()
     };
     let election = tenths(3_000);
     assert!((1..10).contains(&election));

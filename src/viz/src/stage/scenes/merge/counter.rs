@@ -197,7 +197,7 @@ fn draw_last_merge_note(canvas: &mut SceneCanvas<'_>, replica: &CounterReplica, 
         return;
     };
     let (name, known) = (canvas.process_name(from), replica.by_author[from.index()]);
-    let (said, effect) = match content {
+    let (quote, effect) = match content {
         CounterUpdate::Increment(more) => {
             (format!("+{more}"), if is_repeat && has_excess { "counted twice" } else { "" }.to_owned())
         }
@@ -214,7 +214,7 @@ fn draw_last_merge_note(canvas: &mut SceneCanvas<'_>, replica: &CounterReplica, 
     };
     canvas.rect("ground", point(at.x, at.y - 8.0), point(canvas.width - TOTALS_COLUMN_WIDTH, at.y + 8.0));
     canvas.draw_envelope(replica_colour_class(from.index()), point(at.x + 7.0, at.y));
-    let message = format!("“{said}”{again}{}{effect}", if effect.is_empty() { "" } else { ": " });
+    let message = format!("“{quote}”{again}{}{effect}", if effect.is_empty() { "" } else { ": " });
     let wordings = [format!("{name} {verb} {message}"), message, effect];
     canvas.label(Label::new(style.class("halo"), &wordings).at(after_symbol).priority(priority));
 }

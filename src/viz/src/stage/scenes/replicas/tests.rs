@@ -571,8 +571,8 @@ fn a_short_remark_names_the_entry_that_has_only_one_copy() {
     state.seek(ms(1_900));
     assert!(state.apply_action(Action::Crash(ProcessId(3).into())));
     state.seek(ms(3_600));
-    let said = words(&Picture::of(&state, Viewport::NARROW.with_layout(Layout::Rows, 354, 300), None).draw_svg("").0);
-    assert!(said.contains("only copy of entry 3"), "{said}");
+    let text = words(&Picture::of(&state, Viewport::NARROW.with_layout(Layout::Rows, 354, 300), None).draw_svg("").0);
+    assert!(text.contains("only copy of entry 3"), "{text}");
 }
 
 #[test]

@@ -66,8 +66,8 @@ pub(crate) fn describe_queues(state: &LabState) -> Vec<String> {
         .filter_map(|one| Some((snapshot.node(one.server).filter(|n| n.status.is_up_or_paused())?.name.as_str(), one)))
         .collect();
     let each = |what: &str, of: &dyn Fn(&ServerRequests) -> Option<String>| {
-        let said: Vec<String> = up.iter().filter_map(|(name, one)| Some(format!("{name} {}", of(one)?))).collect();
-        (!said.is_empty()).then(|| format!("{what}: {}.", join_with_and(&said)))
+        let items: Vec<String> = up.iter().filter_map(|(name, one)| Some(format!("{name} {}", of(one)?))).collect();
+        (!items.is_empty()).then(|| format!("{what}: {}.", join_with_and(&items)))
     };
     let of =
         |count: u32, room: Option<u32>| room.map_or_else(|| count.to_string(), |room| format!("{count} of {room}"));

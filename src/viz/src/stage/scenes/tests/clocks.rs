@@ -154,18 +154,18 @@ fn each_lab_opens_on_a_write_and_a_question_on_only_one() {
 }
 
 fn random_action(random: &mut SeededRng, step: u64) -> Action<Op> {
-    let who = ProcessId(random.in_range(0, 2) as u8).into();
+    let target = ProcessId(random.in_range(0, 2) as u8).into();
     match random.in_range(0, 13) {
-        0 => Action::Crash(who),
-        1 | 2 => Action::Restart(who),
-        3 => Action::Wipe(who),
-        4 => Action::Isolate(who),
+        0 => Action::Crash(target),
+        1 | 2 => Action::Restart(target),
+        3 => Action::Wipe(target),
+        4 => Action::Isolate(target),
         5 => Action::HealAll,
         6 => Action::SetClock {
-            target: who,
+            target,
             change: ClockChange::Step(random.in_range(0, 4_000_000).cast_signed() - 2_000_000),
         },
-        7 => Action::SetClock { target: who, change: ClockChange::Drift(250_000) },
+        7 => Action::SetClock { target, change: ClockChange::Drift(250_000) },
         _ => {
             let op = Op::Put { key: "price".to_owned(), value: format!("£{step}") };
             Action::Request { to: ProcessId(random.in_range(3, 4) as u8).into(), op }

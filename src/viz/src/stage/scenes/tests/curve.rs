@@ -44,8 +44,8 @@ fn each_answer_has_its_cause_and_its_figure() {
         ("same-utilisation", 10_000, &["1 core: |69 ms|", "4 cores: |", "16 cores: |11 ms|", "|90% busy|"]),
     ];
     for (id, at, expected) in cases {
-        let said = words(&lab(id, &[]), at);
-        assert!(expected.iter().all(|it| said.contains(it)), "{said}");
+        let text = words(&lab(id, &[]), at);
+        assert!(expected.iter().all(|it| text.contains(it)), "{text}");
     }
 }
 
@@ -59,8 +59,8 @@ fn a_lab_opens_with_its_premise_and_without_its_answer() {
     for (id, premise, answer) in cases {
         let (block, state) = (labs().find(|block| block.lab.id == id).unwrap(), lab(id, &[]));
         let [opens, answered] = [block.opening().poster, block.lesson_text.answer_time.unwrap()].map(|at| at.0 / 1_000);
-        let said = words(&state, opens) + &spoken(&state, opens);
-        assert!(said.contains(premise) && !said.contains(answer) && !said.contains("theory"), "{said}");
+        let text = words(&state, opens) + &spoken(&state, opens);
+        assert!(text.contains(premise) && !text.contains(answer) && !text.contains("theory"), "{text}");
         assert_eq!([answered - 100, answered].map(|at| has_theory(&state, at)), [false, true], "{id}");
         state.register_questions(&[]);
         assert!(has_theory(&state, opens), "{id}, on a page that doesn't ask");
@@ -148,8 +148,8 @@ fn only_comparable_runs_without_faults_leave_dots() {
     assert!(spoken(&state, 5_000).contains("1,500 a second after a fault"));
     assert!(!words(&state, 5_000).contains("served by 16"));
     state.set_setting("load.machines", "1").unwrap();
-    let said = words(&state, 5_000);
-    assert!(said.contains("|250|") && said.contains("|1,600|") && !spoken(&state, 5_000).contains("1,500"), "{said}");
+    let text = words(&state, 5_000);
+    assert!(text.contains("|250|") && text.contains("|1,600|") && !spoken(&state, 5_000).contains("1,500"), "{text}");
     for (key, other, usual) in [("load.client.rate", "900", "2000"), ("load.tier.0.coordination", "1ms", "400us")] {
         assert!(words(&state, 5_000).contains("|1,600|"));
         state.set_setting(key, other).unwrap();
@@ -215,9 +215,9 @@ fn each_of_many_machines_has_its_own_target_and_link() {
 fn one_box_has_no_peers_and_serves_nothing_once_it_is_down() {
     let state = lab("one-box", &[]);
     state.hooks.set(Some(&crate::ssr::poster::POSTER_HOOKS));
-    let said = words(&state, 3_000);
+    let text = words(&state, 3_000);
     let expected = ["no coordination", "shared memory", "100% get served", "by 16 cores", "4,000", "spare", "p99: 6"];
-    assert!(expected.iter().all(|it| said.contains(it)), "{said}");
+    assert!(expected.iter().all(|it| text.contains(it)), "{text}");
     assert!(state.apply_action(Action::Crash(ProcessId(0).into())));
     assert!(words(&state, 5_000).contains("|0% get served|") && !words(&state, 5_000).contains("spare"));
 }

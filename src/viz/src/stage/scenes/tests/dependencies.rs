@@ -235,8 +235,8 @@ fn a_screen_reader_gets_cause_and_consequence_once_they_have_happened() {
         let state = lab(id, &[]);
         for (at, is_said) in [(at, true), (2_000, false)] {
             state.seek(ms(at));
-            let said = render_scene_statistics(&state).0;
-            assert!(parts.iter().all(|part| said.contains(part) == is_said), "{said}");
+            let text = render_scene_statistics(&state).0;
+            assert!(parts.iter().all(|part| text.contains(part) == is_said), "{text}");
         }
     }
 }

@@ -20,8 +20,8 @@ fn lab_with_fault(id: &str, at: u64, fault: Action<Op>) -> LabState {
 
 #[test]
 fn a_relay_that_is_cut_off_picks_nothing_up() {
-    let said = words(&lab_with_fault("the-courier", 2_500, Action::Isolate(RELAY.into())), 8_600);
-    assert!(!said.contains("picked up"), "{said}");
+    let text = words(&lab_with_fault("the-courier", 2_500, Action::Isolate(RELAY.into())), 8_600);
+    assert!(!text.contains("picked up"), "{text}");
 }
 
 #[test]
@@ -61,8 +61,8 @@ fn a_second_crash_is_named_and_leaves_the_usual_packet_rate_alone() {
     for (at, rate) in [(0, "|100|…|"), (2_000, "|100|2|")] {
         let state = lab_with_fault("a-hundred-nodes", at, Action::Crash(ProcessId(50).into()));
         assert!(words(&state, 4_000).contains(" suspect n51|"));
-        let said = words(&state, 10_000);
-        assert!(said.contains(rate) && said.contains(" suspect n7|"), "{said}");
+        let text = words(&state, 10_000);
+        assert!(text.contains(rate) && text.contains(" suspect n7|"), "{text}");
         let markup = draw_scene(&state, DESK).unwrap().markup;
         assert!(markup.find("fault-badge") > markup.rfind("strand"), "badges lie over arrows");
     }

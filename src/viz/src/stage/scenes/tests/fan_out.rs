@@ -53,8 +53,8 @@ fn the_answer_about_pages_shows_one_slow_call_and_eight_fast_pages() {
     state.seek(labs().find(|block| block.lab.id == "one-slow-call").unwrap().lesson_text.answer_time.unwrap());
     assert_legible(&state, &["99 fast", "1 slow", "waited 1 s", ">8 fast", ">1%"]);
     assert!(render_scene_statistics(&state).0.contains("Last 20 pages: 8 fast, 12 slow."));
-    let said = words(&state, 19_000);
-    assert!(said.find("|1 s|").unwrap() < said.rfind("|15 ms|").unwrap(), "slow and fast pages are mixed: {said}");
+    let text = words(&state, 19_000);
+    assert!(text.find("|1 s|").unwrap() < text.rfind("|15 ms|").unwrap(), "slow and fast pages are mixed: {text}");
 }
 
 #[test]

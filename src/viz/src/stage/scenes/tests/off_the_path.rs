@@ -37,16 +37,16 @@ fn a_selected_node_shows_its_own_list_alone() {
 fn the_steps_of_one_instant_keep_their_order() {
     let state = membership_lab("the-typo");
     act(&state, 1_500, Action::Crash(A.into()));
-    let said = words(&state, 2_000);
-    assert!(said.contains("|C crashes|A|B|C|go on|2 up, needs 2|A crashes|B|A|C|stop"), "{said}");
+    let text = words(&state, 2_000);
+    assert!(text.contains("|C crashes|A|B|C|go on|2 up, needs 2|A crashes|B|A|C|stop"), "{text}");
 }
 
 #[test]
 fn joint_consensus_counts_the_list_that_lacks_its_majority() {
     let state = membership_lab("the-typo");
     act(&state, 1_000, command(Admin::Reconfigure(vec![C, D])));
-    let said = words(&state, 1_400);
-    assert!(said.contains("|1 new up, needs 2|"), "{said}");
+    let text = words(&state, 1_400);
+    assert!(text.contains("|1 new up, needs 2|"), "{text}");
 }
 
 #[test]
@@ -54,8 +54,8 @@ fn a_learner_that_the_next_leader_lacks_loses_its_seat() {
     let state = membership_lab("the-typo");
     act(&state, 600, Action::Isolate(A.into()));
     act(&state, 610, command(Admin::AddLearner(D)));
-    let said = words(&state, 1_400);
-    assert!(said.contains("|as learner|B|C|A|D|") && said.contains("|learners change|B|C|A|go on|"), "{said}");
+    let text = words(&state, 1_400);
+    assert!(text.contains("|as learner|B|C|A|D|") && text.contains("|learners change|B|C|A|go on|"), "{text}");
 }
 
 #[test]
@@ -64,8 +64,8 @@ fn a_transfer_shows_pauses_and_erased_disks() {
     act(&state, 1_300, Action::Pause(B.into()));
     assert!(words(&state, 2_000).contains("|North is paused|"));
     act(&state, 3_200, Action::Wipe(B.into()));
-    let said = words(&state, 3_400);
-    assert!(said.contains("|North crashes|North loses its data|") && said.contains("|has lost its half|"), "{said}");
+    let text = words(&state, 3_400);
+    assert!(text.contains("|North crashes|North loses its data|") && text.contains("|has lost its half|"), "{text}");
 }
 
 #[test]
@@ -74,8 +74,8 @@ fn a_crashed_server_shows_no_price_in_the_history() {
     let prices = words(&state, 9_000).matches("|10").count();
     let server = state.snapshot.get().view.nodes.iter().find(|node| node.name == "S3").unwrap().id;
     act(&state, 100, Action::Crash(server.into()));
-    let said = words(&state, 9_000);
-    assert!(said.contains("|down|") && said.matches("|10").count() == prices - 2, "{said}");
+    let text = words(&state, 9_000);
+    assert!(text.contains("|down|") && text.matches("|10").count() == prices - 2, "{text}");
 }
 
 #[test]
@@ -83,8 +83,8 @@ fn a_paused_newcomer_is_a_member_in_the_ring_as_in_the_table() {
     let state = membership_lab("the-typo");
     act(&state, 2_400, Action::Restart(D.into()));
     act(&state, 2_450, Action::Pause(D.into()));
-    let said = words(&state, 4_000);
-    assert!(said.contains("needs 3") && role_in_ring(&said, 3) == "paused" && !said.contains("not a member"), "{said}");
+    let text = words(&state, 4_000);
+    assert!(text.contains("needs 3") && role_in_ring(&text, 3) == "paused" && !text.contains("not a member"), "{text}");
 }
 
 #[test]

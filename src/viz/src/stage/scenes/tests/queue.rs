@@ -15,8 +15,8 @@ fn view_at(state: &LabState, at: u64) -> QueueingView {
 }
 
 fn assert_says(state: &LabState, at: u64, phrases: &[&str]) {
-    let said = words(state, at);
-    assert!(phrases.iter().all(|phrase| said.contains(phrase)), "{phrases:?} in {said}");
+    let text = words(state, at);
+    assert!(phrases.iter().all(|phrase| text.contains(phrase)), "{phrases:?} in {text}");
 }
 
 /// Returns a lab with so many clients, and servers in each tier.
@@ -99,8 +99,8 @@ fn an_answer_shows_cause_and_consequence_and_the_opening_neither() {
         let (state, block) = (lab(id, &[]), labs().find(|block| block.lab.id == id).unwrap());
         assert_says(&state, block.lesson_text.answer_time.unwrap().0 / 1_000, phrases);
         let opening = block.opening().poster.0 / 1_000;
-        let said = words(&state, opening);
-        assert!(opening >= 2_000 && !phrases.iter().any(|phrase| said.contains(phrase)), "{id}: {said}");
+        let text = words(&state, opening);
+        assert!(opening >= 2_000 && !phrases.iter().any(|phrase| text.contains(phrase)), "{id}: {text}");
     }
     assert_says(&solved_challenge_lab("one-slow-machine"), 25_000, &["hedged", "10× slower", "p99 now"]);
     assert_says(&solved_challenge_lab("bring-it-back"), 20_000, &["restart empties the queue", "no more retries"]);
@@ -136,8 +136,8 @@ fn failures_during_a_cut_are_not_blamed_on_a_pause() {
     let state = lab("a-short-stall", &[]);
     state.seek(ms(1_000));
     assert!(state.apply_action(Action::Isolate(ProcessId(0).into())));
-    let said = words(&state, 20_000);
-    assert!(said.contains("network cut") && !said.contains("still failing"), "{said}");
+    let text = words(&state, 20_000);
+    assert!(text.contains("network cut") && !text.contains("still failing"), "{text}");
 }
 
 #[test]
@@ -179,8 +179,8 @@ fn a_stopped_server_is_not_said_to_answer() {
         let state = lab("a-short-stall", &[]);
         assert!(words(&state, 3_000).contains("100%"));
         assert!(state.apply_action(fault(ProcessId(0).into())));
-        let said = words(&state, 4_500);
-        assert!(said.contains("0%") && !said.contains("100%"), "{said}");
+        let text = words(&state, 4_500);
+        assert!(text.contains("0%") && !text.contains("100%"), "{text}");
     }
 }
 
@@ -224,10 +224,10 @@ fn the_chart_follows_the_tier_that_falls_behind() {
 fn a_screen_reader_gets_each_servers_facts() {
     let state = lab("a-short-stall", &[]);
     state.seek(ms(30_000));
-    let said = render_scene_statistics(&state).0;
+    let text = render_scene_statistics(&state).0;
     assert!(
-        said.contains("D: 1994 waiting, 1698 of them abandoned") && said.contains("300 answered too late"),
-        "{said}"
+        text.contains("D: 1994 waiting, 1698 of them abandoned") && text.contains("300 answered too late"),
+        "{text}"
     );
 }
 

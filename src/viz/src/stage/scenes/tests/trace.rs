@@ -81,9 +81,9 @@ fn each_answer_shows_its_cause_and_its_consequence() {
     ];
     for (state, at, counts) in cases {
         state.seek(ms(at));
-        for said in [LAPTOP, PHONE].map(|frame| text(&state, frame)) {
+        for shown in [LAPTOP, PHONE].map(|frame| text(&state, frame)) {
             for (words, count) in counts {
-                assert_eq!(said.matches(words).count(), *count, "{}, “{words}”: {said}", state.lab().id);
+                assert_eq!(shown.matches(words).count(), *count, "{}, “{words}”: {shown}", state.lab().id);
             }
         }
     }
@@ -164,8 +164,8 @@ fn a_long_run_shows_its_latest_part_with_the_faults_that_still_last() {
     let view = trace_at(&state, ms(599_000));
     assert!(view.messages.len() < 200 && view.now.since(view.since) < Span::from_secs(60));
     assert_eq!((view.spans.iter().filter(|span| span.kind.is_outage()).count(), view.cuts.len()), (1, 2));
-    let said = text(&state, LAPTOP);
-    assert!(said.contains("from 59") && said.contains("crashed"), "{said}");
+    let shown = text(&state, LAPTOP);
+    assert!(shown.contains("from 59") && shown.contains("crashed"), "{shown}");
 }
 
 #[test]
@@ -199,16 +199,16 @@ fn a_duplicate_is_named_because_its_arrow_hides_behind_the_original() {
         sim::LinkOverride { latency: None, loss: None, reordering: None, duplication: Some(sim::Share(1_000_000)) };
     assert!(state.apply_action(Action::Shape { from: None, to: None, both_ways: true, change: Some(change) }));
     state.seek(ms(2_300));
-    let said = text(&state, LAPTOP);
-    assert!(said.matches("duplicated").count() == 2 && said.contains("Orders stored 4"), "{said}");
+    let shown = text(&state, LAPTOP);
+    assert!(shown.matches("duplicated").count() == 2 && shown.contains("Orders stored 4"), "{shown}");
 }
 
 #[test]
 fn a_screen_reader_gets_the_story() {
     let state = lab("twice", &[]);
     state.seek(ms(310));
-    let said = render_scene_statistics(&state).0;
-    assert!(said.contains("response from S to c1: lost.") && said.contains("stored again."), "{said}");
+    let shown = render_scene_statistics(&state).0;
+    assert!(shown.contains("response from S to c1: lost.") && shown.contains("stored again."), "{shown}");
 }
 
 #[test]
@@ -218,8 +218,8 @@ fn only_writes_that_ended_without_a_row_are_called_not_stored() {
     {
         let state = lab(id, &[]);
         state.seek(ms(at));
-        for said in [text(&state, LAPTOP), render_scene_statistics(&state).0] {
-            assert_eq!(said.replace("charged", "stored").matches("not stored").count(), count, "{said}");
+        for shown in [text(&state, LAPTOP), render_scene_statistics(&state).0] {
+            assert_eq!(shown.replace("charged", "stored").matches("not stored").count(), count, "{shown}");
         }
     }
 }

@@ -61,13 +61,13 @@ impl Trace<'_> {
             let is_copy = detailed.iter().any(|(other, ..)| other.sent == message.sent && other.id < message.id);
             let [from, middle] = [way.0[0], way.0[1]].map(|(at, y)| point(self.axis.x(at), y));
             let words: &[String] = if is_copy { &duplicated } else { &message.content.words };
-            let said = (message.content.role, words);
+            let role_and_words = (message.content.role, words);
             let is_repeated =
-                labelled.iter().any(|(at, other)| *other == said && at.distance(middle) < REPEAT_DISTANCE);
+                labelled.iter().any(|(at, other)| *other == role_and_words && at.distance(middle) < REPEAT_DISTANCE);
             if is_repeated || !(self.axis.start..self.view.now).contains(&message.sent_at) {
                 continue;
             }
-            labelled.push((middle, said));
+            labelled.push((middle, role_and_words));
             if !is_copy {
                 draw_content(canvas, message, from, middle, self.axis.left);
             } else if message.content.role != MessageRole::Response {

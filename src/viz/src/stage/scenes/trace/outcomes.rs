@@ -18,11 +18,11 @@ pub(in crate::stage::scenes) fn ledger_totals(canvas: &SceneCanvas<'_>, is_harm:
     let ledger = &impact.ledger;
     let is_in_doubt =
         !words.compares_counts && ledger.reported_to_clients.iter().any(|row| row.verdict == Verdict::Unknown);
-    let [told, recorded] = [&ledger.reported_to_clients, &ledger.recorded_by_servers]
+    let [reported, recorded] = [&ledger.reported_to_clients, &ledger.recorded_by_servers]
         .map(|rows| format_signed(amounts_total(words, rows)));
-    let told = if is_in_doubt { "?".to_owned() } else { told };
+    let reported = if is_in_doubt { "?".to_owned() } else { reported };
     let outcome = |title: &str, figure, is_harm| RowOutcome { title: title.replace('*', ""), figure, is_harm };
-    Some([outcome(&words.confirmed_heading, told, false), outcome(&words.recorded_heading, recorded, is_harm)])
+    Some([outcome(&words.confirmed_heading, reported, false), outcome(&words.recorded_heading, recorded, is_harm)])
 }
 
 /// Writes the ledger's totals under a trace that has no place of its own for them, and leaves it the room above.

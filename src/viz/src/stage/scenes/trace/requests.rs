@@ -78,7 +78,7 @@ pub(super) fn story_hops(state: &LabState, hop: Span) -> f32 {
         }
         let mut run = lab.start();
         // The last sentence may come before the last response has made its two hops.
-        let end = state.lesson_text.sentences.last().map_or(lab.scenario.until, |said| said.at + hop + hop);
+        let end = state.lesson_text.sentences.last().map_or(lab.scenario.until, |sentence| sentence.at + hop + hop);
         run.seek(end.min(STORY_END_MAX));
         let hops = match run.scene(SceneKind::Trace) {
             Some(SceneView::Clocks(view)) => Some(TimeAxis::hops_needed(&view.trace)),

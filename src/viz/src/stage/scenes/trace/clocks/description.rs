@@ -14,9 +14,10 @@ use crate::stage::scenes::trace;
 
 /// Lists the trace with its writes and counts, each replica's state, and the facts behind the latest stamp.
 pub(in crate::stage::scenes) fn render_description(state: &LabState, view: &ClocksView) -> Markup {
-    let (mut told, now) = (view.trace.clone(), view.trace.now);
-    let mut add =
-        |process, at, text| told.events.push(TraceEvent { process, at, words: vec![text], ..TraceEvent::default() });
+    let (mut annotated, now) = (view.trace.clone(), view.trace.now);
+    let mut add = |process, at, text| {
+        annotated.events.push(TraceEvent { process, at, words: vec![text], ..TraceEvent::default() });
+    };
     for write in &view.writes {
         let stamped = format!("stamps {} with {}", write.value.text, write.stamp);
         let facts =
@@ -35,7 +36,7 @@ pub(in crate::stage::scenes) fn render_description(state: &LabState, view: &Cloc
         }
     }
     html! {
-        (trace::render_description(state, &told))
+        (trace::render_description(state, &annotated))
         p.vh {
             @match &view.evidence {
                 StampEvidence::Durations(durations) => {

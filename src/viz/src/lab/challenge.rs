@@ -65,7 +65,7 @@ impl LabState {
         let place = scenario.script.partition_point(|act| act.at <= start);
         scenario.script.insert(place, Scheduled { at: start, by: Initiator::Reader, action });
         self.replay_with(&scenario);
-        self.judge_challenge();
+        self.check_challenge();
         true
     }
 
@@ -81,15 +81,15 @@ impl LabState {
     }
 
     /// Checks the goals at intervals during playback, even if nothing happens.
-    pub(crate) fn judge_if_due(&self) {
+    pub(crate) fn check_challenge_if_due(&self) {
         let now = self.now();
-        if self.attempt.with_untracked(|t| t.is_judging_due(now)) {
-            self.judge_challenge();
+        if self.attempt.with_untracked(|t| t.is_check_due(now)) {
+            self.check_challenge();
         }
     }
 
     /// Checks the goals at a few moments between the cursor and `to`, since a goal may hold only for a while.
-    pub(super) fn judge_at_intervals_until(&self, to: Time) {
+    pub(super) fn check_challenge_until(&self, to: Time) {
         const CHECK_COUNT: u64 = 8;
         let (from, is_open) =
             (self.now(), |trial: &ChallengeAttempt| trial.is_checking_goals() && trial.solution.is_none());
@@ -98,12 +98,12 @@ impl LabState {
                 return;
             }
             self.with_run(|run| run.seek(from + Span(to.since(from).0 * nth / CHECK_COUNT)));
-            self.judge_challenge();
+            self.check_challenge();
         }
     }
 
     /// Checks the goals at the run's cursor.
-    pub(crate) fn judge_challenge(&self) {
+    pub(crate) fn check_challenge(&self) {
         let old = self.attempt.get_untracked();
         let Some(challenge) = self.challenge().filter(|_| old.is_checking_goals()) else { return };
         let new = self.with_run(|run| old.clone().evaluate_goals(challenge, run));
