@@ -30,7 +30,7 @@ pub(super) fn check_live_writes<'a>(scenario: &Scenario, steps: impl Iterator<It
             }
             continue;
         };
-        let listed_values: Vec<&str> = live_setting.allowed_values.split(',').collect();
+        let listed_values: Vec<&str> = live_setting.menu_values.split(',').collect();
         if let Err(help) = validate_live_value(value, &listed_values, dial_for_live_key(key, &all_settings)) {
             location.error(format!("`{key}` can't be `{value}`"), help);
         }
