@@ -186,12 +186,13 @@ fn a_stopped_server_is_not_said_to_answer() {
 
 #[test]
 fn an_outage_shows_before_its_first_timeout() {
-    for (tiers, expected) in [(&[1][..], 0..=0), (&[1, 1], 0..=0), (&[2], 50..=95)] {
+    for (tiers, failed_count, expected) in [(&[3][..], 3, 0..=0), (&[16, 3], 3, 0..=0), (&[4], 1, 50..=95)] {
         for fault in [Action::Crash, Action::Pause, Action::Isolate] {
             let state = system(1, tiers, "n");
             assert_eq!(view_at(&state, 600).percent_answered, Some(100));
-            let last = state.snapshot.get().view.nodes.last().unwrap().id;
-            assert!(state.apply_action(fault(last.into())));
+            for node in state.snapshot.get().view.nodes.iter().rev().take(failed_count) {
+                assert!(state.apply_action(fault(node.id.into())));
+            }
             let percent = view_at(&state, 1_500).percent_answered.unwrap();
             assert!(expected.contains(&percent), "{tiers:?}: {percent}%");
         }
