@@ -127,14 +127,20 @@ struct Diagnoser<'h> {
 }
 
 impl Diagnoser<'_> {
-    /// Uses up one check. Returns `false` if none is left, or if the check is inconclusive.
+    /// Like [`Self::check`], but an unknown answer counts as `false`.
     fn is_linearizable(&mut self, items: &[SearchItem]) -> bool {
-        if self.checks_left == 0 {
-            return false;
-        }
-        self.checks_left -= 1;
+        self.check(items) == Some(true)
+    }
+
+    /// Returns whether `items` are linearizable, or `None` if no check is left or this one is inconclusive.
+    fn check(&mut self, items: &[SearchItem]) -> Option<bool> {
+        self.checks_left = self.checks_left.checked_sub(1)?;
         let context = self.history.key_context(self.key);
-        linear::check(context, self.kind, items, CHECK_LIMITS) == Outcome::Linearizable
+        match linear::check(context, self.kind, items, CHECK_LIMITS) {
+            Outcome::Linearizable => Some(true),
+            Outcome::NotLinearizable => Some(false),
+            Outcome::Unknown(_) => None,
+        }
     }
 }
 

@@ -27,14 +27,17 @@ impl Diagnoser<'_> {
         } else {
             self.register_candidates(&window)
         };
-        let is_exhaustive = candidates.len() <= VALUES_MAX;
-        let is_possible = |value: &Value| {
-            let response = Some(Response::Found(*value));
-            self.is_linearizable(&replace_item(&window, SearchItem { response, ..self.failing }))
-        };
-        let possible: Vec<Value> = candidates.into_iter().take(VALUES_MAX).filter(is_possible).collect();
-        let history = self.history;
-        (possible.into_iter().map(|value| history.value(value).clone()).collect(), is_exhaustive)
+        let mut is_exhaustive = candidates.len() <= VALUES_MAX;
+        let mut possible = Vec::new();
+        for value in candidates.into_iter().take(VALUES_MAX) {
+            let response = Some(Response::Found(value));
+            match self.check(&replace_item(&window, SearchItem { response, ..self.failing })) {
+                Some(true) => possible.push(self.history.value(value).clone()),
+                Some(false) => {}
+                None => is_exhaustive = false,
+            }
+        }
+        (possible, is_exhaustive)
     }
 
     /// Returns the values that may still have been in the queue, followed by nil for an empty queue.
