@@ -4,6 +4,8 @@
 //! that an author once worked out by hand, or quoted from memory.
 
 use pulldown_cmark::{CodeBlockKind, Event, HeadingLevel, Tag};
+use serde::Deserialize;
+use toml::Spanned;
 
 use super::control::is_control;
 use super::document::{Body, Node};
@@ -46,7 +48,7 @@ pub(crate) fn find_unsourced(front_matter: &str, body: &Body<'_>) -> Vec<Unsourc
     unsourced
 }
 
-/// Collects the values in the front matter's tables, in fenced blocks, and in the addresses of controls.
+/// Collects the values in the front matter's tables, in fenced blocks, and in the URLs of control links.
 fn known_values(front_matter: &str, body: &Body<'_>) -> Vec<f64> {
     let tables = front_matter.split_once("\n[").map_or("", |(_, tables)| tables);
     let mut known = values_in(tables);
@@ -110,7 +112,7 @@ fn prose_to_check<'a>(body: &'a Body<'_>) -> Vec<Snippet<'a>> {
             _ if is_in_incident => {}
             Node::Prose(tokens) if tokens.iter().any(is_citation) => {}
             Node::Prose(tokens) => prose.extend(text_outside_code(tokens)),
-            Node::Fenced(block) => prose.extend(block.toml.lines().filter_map(prose_in_toml_line)),
+            Node::Fenced(block) => prose.extend(prose_in_block(block.toml)),
         }
     }
     prose
@@ -138,16 +140,26 @@ fn text_outside_code<'a>(mut tokens: &'a [Token<'_>]) -> Vec<Snippet<'a>> {
     texts
 }
 
-/// Returns the caption, explanation or `says` sentence on a line of TOML.
-fn prose_in_toml_line(line: Snippet<'_>) -> Option<Snippet<'_>> {
-    // A `because` with a list holds search terms for a claim, not prose.
-    if let Some(("caption" | "because", value)) = line.text.split_once(" = ")
-        && !value.starts_with('[')
-    {
-        return Some(line);
-    }
-    let (_, rest) = line.text.split_once(", text = ")?;
-    rest.split(", why = ").next().map(|sentence| line.with_text(sentence))
+/// The keys of a fenced block whose numbers are checked like those in the lesson's text.
+#[derive(Default, Deserialize)]
+#[serde(default)]
+struct BlockProse {
+    caption: Option<Spanned<String>>,
+    because: Option<Spanned<String>>,
+    says: Vec<Sentence>,
+}
+
+#[derive(Deserialize)]
+struct Sentence {
+    text: Spanned<String>,
+}
+
+fn prose_in_block(block: Snippet<'_>) -> Vec<Snippet<'_>> {
+    // A malformed block is reported when its own spec is parsed.
+    let prose: BlockProse = toml::from_str(block.text).unwrap_or_default();
+    let sentences = prose.says.into_iter().map(|sentence| sentence.text);
+    let fields = prose.caption.into_iter().chain(prose.because).chain(sentences);
+    fields.map(|field| Snippet::new(&block.text[field.span()], block.at(&field))).collect()
 }
 
 /// Returns the numbers in prose, except for cross-references and those inside `{{computed values}}`.
@@ -162,7 +174,7 @@ fn quantities_in(text: &str) -> Vec<Number<'_>> {
         }
         let numbers = numbers_in(word);
         if numbers.is_empty() {
-            let word = word.trim().to_lowercase();
+            let word = word.trim().trim_start_matches('(').to_lowercase();
             let continues_reference = is_in_reference && matches!(word.as_str(), "to" | "and" | "or");
             is_in_reference = continues_reference || REFERENCE_WORDS.contains(&word.as_str());
         } else if !is_in_reference {
@@ -246,13 +258,14 @@ mod tests {
             &[(12, "43")],
         );
         check("```lab\n[challenge]\nbecause = [\"stamps it 43\"]\n```", &[]);
+        check("```lab\ncaption='43'\nsays=[{text='44',at='1s'}]\n```", &[(11, "43"), (12, "44")]);
         check("```lab\ncaption = \"At 43 s.\"\n```", &[(11, "43")]);
     }
 
     #[test]
     fn a_number_from_a_lab_may_be_rounded_or_converted() {
-        check("At 1.5 s, or 1500 ms, 2,000 come, and then 100.", &[]);
-        check("At 1.6 s.", &[]);
+        check("At 1.5 s, or 1500 ms, 2,000 requests arrive, and then 100.", &[]);
+        check("At 99.6 s.", &[(10, "99.6")]);
         check("At 2,001 s.", &[(10, "2,001")]);
     }
 
@@ -279,6 +292,7 @@ mod tests {
     #[test]
     fn references_code_computed_values_and_small_counts_are_ignored() {
         check("Lessons 19 to 23 and Section 42 mention `43`, p99, {{lab 44s leaders}} and 9.", &[]);
+        check("It votes (lesson 19).", &[]);
         check("Lesson 19 has 43.", &[(10, "43")]);
     }
 }
