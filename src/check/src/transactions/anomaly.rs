@@ -56,7 +56,7 @@ pub enum AnomalyKind {
 
 impl AnomalyKind {
     /// The weakest level that forbids it. Every stronger level does too.
-    pub fn rules_out(self) -> Level {
+    pub fn weakest_forbidding_level(self) -> Level {
         match self {
             Self::UnwrittenValue
             | Self::DuplicateElement

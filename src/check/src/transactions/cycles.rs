@@ -31,6 +31,7 @@ pub(super) fn find_with_real_time(history: &History, dependencies: &Dependencies
 }
 
 /// Reports the shortest cycle through each dependency for which `may_close` holds.
+/// After [`EXAMPLE_STEPS_MAX`] steps, it skips components that already have an example.
 fn find_through(
     history: &History,
     dependencies: &Dependencies,
@@ -60,13 +61,14 @@ fn find_through(
     }
 }
 
-/// Turns a closed walk into a simple cycle without junctions, which starts at its earliest transaction.
+/// Turns a closed walk into a simple cycle that starts at its earliest transaction.
+/// It leaves out junctions, the auxiliary nodes in [`Dependencies`].
 pub(super) fn simplify(history: &History, dependencies: &Dependencies, walk: &[Dependency]) -> Vec<Dependency> {
     let mut cycle = Vec::new();
     let mut departure_index = BTreeMap::new();
     for (index, &step) in walk.iter().enumerate().filter(|(_, step)| !dependencies.is_junction(step.from)) {
-        // A shortest walk returns to a transaction only from its commit to its start, so the inner loop is a cycle of
-        // the same projection.
+        // A shortest walk revisits a transaction only by leaving its commit node and reaching its start node.
+        // The part between the visits is itself a cycle, so keep only that.
         if let Some(first) = departure_index.insert(step.from.transaction, cycle.len()) {
             cycle.drain(..first);
             break;
@@ -91,14 +93,16 @@ fn shortcut_real_time(history: &History, dependencies: &Dependencies, cycle: &mu
     // The edge leads from the earliest acknowledgement to the farthest transaction on the cycle that began after it.
     let first = (0..cycle.len()).min_by_key(acknowledged_at).unwrap_or(0);
     let mut others = (1..cycle.len()).rev().map(|offset| (offset, (first + offset) % cycle.len()));
-    let Some((skipped, last)) = others.find(|&(_, index)| acknowledged_at(&first) <= transaction(index).began_after)
+    let Some((replaced_count, last)) =
+        others.find(|&(_, index)| acknowledged_at(&first) <= transaction(index).began_after)
     else {
         return;
     };
+    // A real-time edge joins whole transactions, so any of their operations will do.
     let [from, to] = [first, last].map(|index| OpId { op: 0, ..cycle[index].from });
     let direct = dependencies.strongest(Dependency { from, to, conflict: Conflict::RealTime, basis: Basis::Direct });
     cycle.rotate_left(first);
-    cycle.splice(..skipped, [direct]);
+    cycle.splice(..replaced_count, [direct]);
 }
 
 pub(super) fn classify(history: &History, cycle: &[Dependency]) -> AnomalyKind {

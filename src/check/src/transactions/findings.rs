@@ -38,8 +38,8 @@ impl Findings {
         }
     }
 
-    pub(super) fn rule_out(&self, level: Level) -> bool {
-        self.anomalies.keys().any(|kind| kind.rules_out() <= level)
+    pub(super) fn has_ruled_out(&self, level: Level) -> bool {
+        self.anomalies.keys().any(|kind| kind.weakest_forbidding_level() <= level)
     }
 
     pub(super) fn finish(self) -> Vec<Anomaly> {

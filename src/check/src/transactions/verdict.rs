@@ -17,18 +17,19 @@ pub fn check_transactions(history: &History, requested: Level, limits: Limits) -
     let reads = reads::trace(history, &mut findings);
     let mut dependencies = Dependencies::infer(history, &reads, &mut findings);
     cycles::find(history, &dependencies, &mut findings);
-    // Read committed needs no search: without a cycle so far, the open writes can follow any topological order.
+    // Read committed needs no search: without a cycle so far, writes of unknown order can follow any topological order.
     let mut undecided = Vec::new();
     let mut impossible = None;
     for (level, projection) in
         [(Level::Serializable, Projection::Serial), (Level::SnapshotIsolation, Projection::Snapshots)]
     {
-        if findings.rule_out(level) {
+        if findings.has_ruled_out(level) {
             continue;
         }
         match search(history, &dependencies, projection, limits) {
             // This execution satisfies the weaker levels too.
             SearchResult::Execution => break,
+            // Keep only the weakest impossible level, which rules out the stronger one too.
             SearchResult::Impossible(cases) => impossible = Some((level, cases)),
             SearchResult::Unknown(limit) => undecided.push((level, limit)),
         }
@@ -39,10 +40,10 @@ pub fn check_transactions(history: &History, requested: Level, limits: Limits) -
 
     // Real time only adds dependencies, so it is worth checking only if the history may be serializable.
     let strongest = requested.max(Level::Serializable);
-    if strongest == Level::StrictSerializable && !findings.rule_out(Level::Serializable) {
+    if strongest == Level::StrictSerializable && !findings.has_ruled_out(Level::Serializable) {
         real_time::add_dependencies(history, &reads, &mut dependencies);
         cycles::find_with_real_time(history, &dependencies, &mut findings);
-        if !findings.rule_out(strongest) {
+        if !findings.has_ruled_out(strongest) {
             match search(history, &dependencies, Projection::Serial, limits) {
                 SearchResult::Execution => undecided.clear(),
                 SearchResult::Impossible(cases) => {
@@ -93,6 +94,6 @@ impl Report {
     }
 
     pub fn anomalies_ruling_out(&self, level: Level) -> impl Iterator<Item = &Anomaly> {
-        self.anomalies.iter().filter(move |anomaly| anomaly.kind.rules_out() <= level)
+        self.anomalies.iter().filter(move |anomaly| anomaly.kind.weakest_forbidding_level() <= level)
     }
 }

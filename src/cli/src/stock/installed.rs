@@ -103,6 +103,7 @@ impl InstalledSite {
 }
 
 /// Waits for an exclusive lock, which is held until the returned file is dropped.
+/// On a file system without locks, the build goes ahead unlocked.
 fn acquire_build_lock(path: &Path) -> io::Result<File> {
     let file = File::create(path)?;
     if let Err(TryLockError::WouldBlock) = file.try_lock() {

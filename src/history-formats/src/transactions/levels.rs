@@ -86,7 +86,7 @@ impl NamedLevel {
         // Every level forbids dirty writes and duplicate elements.
         let is_violated = report.anomalies.iter().any(|anomaly| {
             matches!(anomaly.kind, AnomalyKind::DirtyWrite | AnomalyKind::DuplicateElement)
-                || self.implies.is_some_and(|implied| anomaly.kind.rules_out() <= implied)
+                || self.implies.is_some_and(|implied| anomaly.kind.weakest_forbidding_level() <= implied)
         });
         if is_violated {
             Some(Verdict::Fails)

@@ -262,7 +262,7 @@ fn to_json_anomaly(history: &History, report: &Report, anomaly: &Anomaly) -> Jso
         Evidence::Cases(cases) => cases.iter().map(|case| &case.cycle).collect(),
     };
     let (name, code) = anomaly.kind.name_and_code();
-    let ruled_out = report.levels().rev().filter(|&level| level >= anomaly.kind.rules_out());
+    let ruled_out = report.levels().rev().filter(|&level| level >= anomaly.kind.weakest_forbidding_level());
     JsonAnomaly {
         name,
         code,

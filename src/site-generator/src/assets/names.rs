@@ -73,7 +73,7 @@ impl Assets {
         self.app_wasm.contains("-opt-")
     }
 
-    /// Removes the versions of these assets that earlier runs left in the site's root.
+    /// Removes the stylesheets, app files and offline scripts that earlier runs left in the site's root.
     pub(crate) fn remove_stale_files(&self, out: &Path) -> Result<(), Error> {
         let mut current =
             vec![&self.style_css, &self.pages_css, &self.print_css, &self.offline_js, &self.app_js, &self.app_wasm];

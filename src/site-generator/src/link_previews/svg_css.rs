@@ -29,7 +29,7 @@ pub(super) fn stage_styles(style_folder: &Path) -> Result<String, Error> {
 
     let mut output = String::new();
     let mut add_rule = |selector: &str, declarations: &str| {
-        // The rasteriser can't parse a line height in the `font` shorthand.
+        // The rasteriser can't parse a line height in the `font` shorthand. Only `/1` is removed.
         let declarations = resolve_variables(declarations, &variables).replace("/1 ", " ");
         output.push_str(&format!("{selector}{{{declarations}}}"));
     };
@@ -45,19 +45,24 @@ pub(super) fn stage_styles(style_folder: &Path) -> Result<String, Error> {
             continue;
         }
         // `--on` is the colour of text on a filled shape. It depends on the hue, so the rule is repeated for each.
-        let filled_class = if selector.contains(".is-known") { ".is-known" } else { ".on-solid" };
+        // The hue class is on the same element as `.is-known` or `.on-solid`.
+        let class_with_hue = if selector.contains(".is-known") { ".is-known" } else { ".on-solid" };
         for hue in &hues {
-            let text_colour = hue.declarations.split_once("--on:").map_or("", |(_, value)| value);
-            let hue_selector = selector.replacen(filled_class, &format!("{filled_class}{}", hue.selector), 1);
+            let text_colour = hue
+                .declarations
+                .split(';')
+                .find_map(|declaration| declaration.trim().strip_prefix("--on:"))
+                .unwrap_or("");
+            let hue_selector = selector.replacen(class_with_hue, &format!("{class_with_hue}{}", hue.selector), 1);
             add_rule(&hue_selector, &declarations.replace("var(--on)", text_colour));
         }
     }
     Ok(output)
 }
 
-/// Matches `.t1`, `.t2` and so on.
+/// Matches `.is-plain`, `.t1`, `.t2` and so on.
 fn is_hue_class(selector: &str) -> bool {
-    selector.strip_prefix(".t").is_some_and(|number| number.parse::<u8>().is_ok())
+    selector == ".is-plain" || selector.strip_prefix(".t").is_some_and(|number| number.parse::<u8>().is_ok())
 }
 
 /// Returns the variables that `:root` sets. As in a browser, `initial` leaves one unset.

@@ -17,7 +17,10 @@ pub(super) fn verify(log: &[LoggedTransaction], report: &Report) {
             Evidence::Cases(cases) => {
                 assert_eq!((cases[0].first, cases[0].second), (cases[1].second, cases[1].first));
                 for case in cases.iter() {
-                    assert!(case.kind.rules_out() <= anomaly.kind.rules_out(), "{log:?} {case:?}");
+                    assert!(
+                        case.kind.weakest_forbidding_level() <= anomaly.kind.weakest_forbidding_level(),
+                        "{log:?} {case:?}"
+                    );
                     verify_cycle(log, case.kind, &case.cycle);
                 }
             }
@@ -46,7 +49,7 @@ fn verify_cycle(log: &[LoggedTransaction], kind: AnomalyKind, cycle: &[Dependenc
         }
         _ => Level::SnapshotIsolation,
     };
-    assert_eq!(kind.rules_out(), level, "{log:?} {cycle:?}");
+    assert_eq!(kind.weakest_forbidding_level(), level, "{log:?} {cycle:?}");
 }
 
 fn is_supported_by_log(log: &[LoggedTransaction], step: &Dependency) -> bool {

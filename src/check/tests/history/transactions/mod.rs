@@ -99,7 +99,7 @@ fn an_anomaly_among_serializable_transactions_is_named_and_nothing_else_is() {
         let report = check_log(&log);
         assert_eq!(anomaly_kinds(&report), [anomaly], "{seed}: {text}");
         for level in UNTIMED_LEVELS {
-            assert_eq!(report.verdict(level), verdict(level < anomaly.rules_out()), "{seed}: {text}");
+            assert_eq!(report.verdict(level), verdict(level < anomaly.weakest_forbidding_level()), "{seed}: {text}");
         }
     }
 }
@@ -110,7 +110,7 @@ fn brute_force_confirms_which_levels_each_anomaly_rules_out() {
         for (&kind, level) in key_kinds.iter().flat_map(|kind| UNTIMED_LEVELS.map(|level| (kind, level))) {
             assert_eq!(
                 brute_force::satisfies(&parse(kind, text), level),
-                level < anomaly.rules_out(),
+                level < anomaly.weakest_forbidding_level(),
                 "{text} {level:?}"
             );
         }

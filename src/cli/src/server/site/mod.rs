@@ -1,6 +1,6 @@
 //! Serves a site's static files, with precompressed copies and a 404 page, under any base path.
 //!
-//! `tower_http`'s `ServeDir` does most of the work. A request passes through [`headers`] and [`range`] before it.
+//! `tower_http`'s `ServeDir` does most of the work. Requests first pass through [`headers`] and [`range`].
 
 mod headers;
 mod paths;

@@ -9,11 +9,13 @@ use toml::Spanned;
 
 use super::units::TimeText;
 
-/// `[stake]`.
+/// `[stake]`: what the run means to the people in the story.
 #[derive(Debug, Default, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub(crate) struct StakeSpec {
+    /// The story's name for each client.
     pub(crate) people: Option<Spanned<BTreeMap<String, String>>>,
+    /// Replacements for words in generated sentences.
     #[serde(default)]
     pub(crate) phrases: BTreeMap<String, Spanned<String>>,
     #[serde(default)]
@@ -26,13 +28,16 @@ pub(crate) struct StakeSpec {
     pub(crate) shelf: Option<Spanned<ShelfSpec>>,
     pub(crate) ledger: Option<Spanned<LedgerSpec>>,
     pub(crate) picture: Option<Spanned<Drawing>>,
+    /// The key whose value is shown on each machine.
     pub(crate) copies: Option<Spanned<String>>,
+    /// The label for time in which no leader could commit.
     pub(crate) standstill: Option<Spanned<String>>,
+    /// Shorthand for `picture = "cards"`.
     pub(crate) cards: Option<Spanned<bool>>,
     pub(crate) latencies: Option<Spanned<bool>>,
 }
 
-/// `[[stake.tally]]`.
+/// `[[stake.tally]]`: labels for the counts of accepted and refused requests.
 #[derive(Debug, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub(crate) struct TallySpec {
@@ -41,24 +46,28 @@ pub(crate) struct TallySpec {
     pub(crate) refused: String,
 }
 
-/// `[stake.shelf]`.
+/// `[stake.shelf]`: a counter, drawn as items in stock.
 #[derive(Debug, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub(crate) struct ShelfSpec {
     pub(crate) key: Spanned<String>,
     pub(crate) thing: ItemIcon,
+    /// The label after the count, such as "lamps in stock".
     pub(crate) things: String,
     #[serde(default)]
     pub(crate) sides: BTreeMap<String, Vec<Spanned<String>>>,
 }
 
-/// `[stake.ledger]`.
+/// `[stake.ledger]`: acknowledged writes beside stored ones.
 #[derive(Debug, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub(crate) struct LedgerSpec {
     pub(crate) key: Spanned<String>,
+    /// The heading of the amounts that were acknowledged to clients.
     pub(crate) told: String,
+    /// The heading of the amounts that the servers stored.
     pub(crate) recorded: String,
+    /// Whether to count the entries instead of adding them up.
     #[serde(default)]
     pub(crate) counted: bool,
 }

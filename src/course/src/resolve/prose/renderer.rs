@@ -171,7 +171,7 @@ impl<'a> Renderer<'_, 'a> {
             id.location.error("a term can't be marked here", "mark it in the lesson's text");
             return label;
         };
-        match terms::mark(id, &strip_markup(content), self.linker.index, &mut main_text.page.terms) {
+        match terms::record_first_use(id, &strip_markup(content), self.linker.index, &mut main_text.page.terms) {
             Some(term) => terms::render(term, &label),
             None => label,
         }
@@ -214,7 +214,7 @@ impl<'t> Cursor<'t> {
 
     /// Wraps a term together with the punctuation after it. A browser may otherwise break the line after the button.
     fn attach_punctuation(&mut self, term: String) -> String {
-        let punctuation = terms::leading_punctuation(self.rest);
+        let punctuation = terms::punctuation_after_term(self.rest);
         self.consumed_bytes = punctuation.len();
         if punctuation.is_empty() { term } else { format!(r#"<span class="unbroken">{term}{punctuation}</span>"#) }
     }

@@ -10,7 +10,7 @@ use crate::snippet::Snippet;
 use crate::types::Term;
 
 /// Looks up a term, checks its spelling, and adds it to `marked_ids`. Returns `None` unless this is its first use.
-pub(super) fn mark<'a>(
+pub(super) fn record_first_use<'a>(
     id: Snippet<'_>,
     spelling: &str,
     index: &'a CourseIndex,
@@ -43,8 +43,8 @@ pub(super) fn render(Term { id, definition, .. }: &Term, label: &str) -> String 
     )
 }
 
-/// Returns the punctuation that directly follows a term, or the emphasis around it.
-pub(super) fn leading_punctuation<'a>(following: &'a [Token<'_>]) -> &'a str {
+/// Returns the punctuation right after a term, skipping one closing emphasis tag.
+pub(super) fn punctuation_after_term<'a>(following: &'a [Token<'_>]) -> &'a str {
     let mut events = following.iter().map(|token| &token.event).peekable();
     events.next_if(|event| matches!(event, Event::End(TagEnd::Strong | TagEnd::Emphasis)));
     let Some(Event::Text(text)) = events.next() else { return "" };

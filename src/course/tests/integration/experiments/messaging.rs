@@ -30,16 +30,19 @@ fn consumer_experiments_end_with_the_figures_in_the_text() {
 #[test]
 fn a_new_order_overtakes_older_ones_unless_the_topic_was_drained() {
     let lab = lab_scenario(LOGS, "eight-consumers");
-    let broken_if_grown_at = |ms| {
+    let violations_if_repartitioned_at = |ms| {
         let add_partitions = client_request(&lab, 0, Op::Put { key: "partitions".to_owned(), value: "8".to_owned() });
         let order = client_request(&lab, 0, Op::Append { key: "20".to_owned(), value: "order".to_owned() });
         broken_invariants(&run_with(&lab, [(ms, add_partitions), (ms + 100, order)], ms + 6_100))
     };
-    assert_eq!([broken_if_grown_at(1_000), broken_if_grown_at(7_000)], [vec!["Order per key"], vec![]]);
+    assert_eq!(
+        [violations_if_repartitioned_at(1_000), violations_if_repartitioned_at(7_000)],
+        [vec!["Order per key"], vec![]]
+    );
 }
 
 #[test]
-fn shipping_once_takes_progress_a_late_commit_and_unique_ids() {
+fn shipping_once_requires_timely_polls_a_late_commit_and_unique_ids() {
     let choices: [(&str, &[&str]); 4] = [
         ("consumers.max_poll_records", &["5", "10"]),
         ("consumers.max_poll_interval", &["6s", "10s"]),
@@ -51,7 +54,7 @@ fn shipping_once_takes_progress_a_late_commit_and_unique_ids() {
 }
 
 #[test]
-fn each_policy_ends_each_crash_as_the_table_says() {
+fn each_crash_and_policy_has_the_outcome_in_the_table() {
     for (crash, expected) in [
         ("after_one_prepare", ["safe", "loses €30", "safe"]),
         ("after_votes", ["safe", "safe", "blocks"]),
@@ -99,16 +102,21 @@ fn accounts_are_locked_for_as_long_as_the_sentences_say() {
 #[test]
 fn only_following_the_log_cleans_up_the_orphans() {
     let lab = lab_scenario(COMMIT, "clean-up");
+    let operator = 4;
     let pairs = [["ana", "ben"], ["cleo", "dan"], ["eva", "finn"], ["gus", "hana"]];
     // Each base-3 digit of `number` picks the command for one pair of accounts.
     let plan = |number: u32| {
         [1, 3, 9, 27].map(|digit_weight| ["leave", "commit", "rollback"][(number / digit_weight % 3) as usize])
     };
     let is_passing = |plan: &[&str; 4]| {
-        let commands = (2_000..).step_by(900).zip(pairs.iter().zip(plan)).filter(|(_, (_, value))| **value != "leave");
-        let put =
-            |key: &str, value: &str| client_request(&lab, 4, Op::Put { key: key.to_owned(), value: value.to_owned() });
-        let actions: Vec<_> = commands.flat_map(|(ms, (keys, value))| keys.map(|key| (ms, put(key, value)))).collect();
+        let mut actions = Vec::new();
+        for (index, &command) in plan.iter().enumerate().filter(|(_, command)| **command != "leave") {
+            let at_ms = 2_000 + 900 * index as u64;
+            for account in pairs[index] {
+                let op = Op::Put { key: account.to_owned(), value: command.to_owned() };
+                actions.push((at_ms, client_request(&lab, operator, op)));
+            }
+        }
         passes_challenge(COMMIT, "clean-up", &actions)
     };
     assert_eq!((0..81).map(plan).filter(is_passing).collect::<Vec<_>>(), [["rollback", "commit", "leave", "commit"]]);

@@ -11,7 +11,9 @@ use model::words::Names;
 use sim::{ProcessId, Protocol as _, Timeline, World};
 
 use crate::command::Command;
-use crate::progress::{broker_disk, committed_offsets, lost_orders};
+use crate::progress::lost_orders;
+#[cfg(not(split))]
+use crate::progress::{broker_disk, committed_offsets};
 use crate::words::describe_offsets;
 use crate::{Consumers, ConsumersProcess, DiskState, Invariant, Message, Note, Request, Response};
 

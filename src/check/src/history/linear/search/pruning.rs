@@ -8,7 +8,8 @@ use crate::history::model::{Model, State};
 const LOOKAHEAD_DEPTH: usize = 4;
 
 impl<M: Model> Search<M> {
-    /// Collects the values that can be observed before the next move's effect is certain to be overwritten.
+    /// Fills `upcoming_values` with the values that operations require before the next unavoidable blind write.
+    /// Call it before `visit` and `is_observable`.
     pub(super) fn look_ahead(&mut self, urgent: u32) {
         self.upcoming_values.clear();
         self.observes_any_state = false;
@@ -18,11 +19,11 @@ impl<M: Model> Search<M> {
         let completed = &self.items[..self.completed_count as usize];
         // A blind write that hasn't been invoked yet comes after the next move, and hides it from every operation
         // invoked after that write returns.
-        let next_overwrite =
+        let overwrite_deadline =
             self.lookahead.next_overwrite[self.lookahead.invoked_before_deadline[urgent as usize] as usize];
         let head = self.remaining.head().unwrap_or(self.completed_count);
         for (item, index) in completed[head as usize..].iter().zip(head..) {
-            if item.invoked > next_overwrite {
+            if item.invoked > overwrite_deadline {
                 break;
             }
             if self.is_linearized(index) {
@@ -40,7 +41,7 @@ impl<M: Model> Search<M> {
         }
         for (class, &used_count) in self.pending_classes.iter().zip(&self.used_counts) {
             let next = class.get(used_count as usize).map(|&item| &self.items[item as usize]);
-            let next = next.filter(|item| item.invoked < next_overwrite && !self.model.is_unconditional(item));
+            let next = next.filter(|item| item.invoked < overwrite_deadline && !self.model.is_unconditional(item));
             match next.map(|item| self.model.required_value(item)) {
                 Some(Some(value)) => self.upcoming_values.push(value),
                 Some(None) => self.observes_any_state = true,
@@ -86,6 +87,7 @@ impl<M: Model> Search<M> {
     }
 
     /// Whether each of the next few required values is stored already or can still be written in time.
+    /// Also advances `met_requirement_count`.
     pub(super) fn can_meet_requirements(&self, configuration: &mut Configuration) -> bool {
         let requirements = &self.lookahead.requirements;
         let mut index = configuration.met_requirement_count as usize;
@@ -94,15 +96,8 @@ impl<M: Model> Search<M> {
         }
         configuration.met_requirement_count = u32::try_from(index).unwrap_or(u32::MAX);
         let head = self.remaining.head().unwrap_or(self.completed_count);
-        let mut checked_count = 0;
-        for requirement in &requirements[index..] {
-            if checked_count == LOOKAHEAD_DEPTH {
-                break;
-            }
-            if self.is_linearized(requirement.item) {
-                continue;
-            }
-            checked_count += 1;
+        let unmet = requirements[index..].iter().filter(|requirement| !self.is_linearized(requirement.item));
+        for requirement in unmet.take(LOOKAHEAD_DEPTH) {
             if self.model.can_reach(configuration.state, requirement.value) {
                 continue;
             }
