@@ -176,7 +176,13 @@ const visit = id => {
 
 /** @param {import('./state.js').Order} order */
 const carryOut = async order => {
-  if (order.act === 'projector') return enlarge(order.on);
+  if (order.act === 'projector') {
+    // Another text size moves the headings, but the room is still in the same section.
+    const id = section();
+    enlarge(order.on);
+    asked = { id, y: scrollY };
+    return;
+  }
   if (order.act === 'reset') return reset();
   if (order.act === 'play') return all('[data-do="play"]', inSight() ?? make('div'))[0]?.click();
   if (order.act === 'scroll') {
