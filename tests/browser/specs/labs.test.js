@@ -40,7 +40,7 @@ describe('in a lab', () => {
   test('that stands still, an act changes all that is said of the moment', async () => {
     const { plate, context } = await open('consistency/replication-and-the-lost-write/', 'two-histories');
     await plate.goTo(3_500);
-    const able = () => plate.root.locator('.labels text', { hasText: /^\d of \d/ }).last().textContent();
+    const able = () => plate.root.locator('.labels text', { hasText: /this (side|one)/ }).last().textContent();
     assert.match(await able(), /and so does this one/);
     const crashes = () => plate.root.locator('[data-mark^="crash"]').count();
     assert.equal(await crashes(), 0);
