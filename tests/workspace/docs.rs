@@ -1,24 +1,9 @@
 //! The links in the documentation lead somewhere, and the user guide is complete without the source.
 
 use std::fs;
-use std::path::{Path, PathBuf};
+use std::path::Path;
 
-fn project_root() -> PathBuf {
-    Path::new(env!("CARGO_MANIFEST_DIR")).join("../../..")
-}
-
-fn markdown_files(folder: &Path) -> Vec<PathBuf> {
-    let mut files = Vec::new();
-    for entry in fs::read_dir(folder).expect("the folder is readable").flatten() {
-        let path = entry.path();
-        if path.is_dir() && !path.ends_with("node_modules") {
-            files.extend(markdown_files(&path));
-        } else if path.extension().is_some_and(|extension| extension == "md") {
-            files.push(path);
-        }
-    }
-    files
-}
+use crate::files::{find_files, project_root};
 
 /// Returns the paths that a page links to, outside of code.
 fn linked_paths(file: &Path) -> Vec<String> {
@@ -31,7 +16,7 @@ fn linked_paths(file: &Path) -> Vec<String> {
 #[test]
 fn every_linked_file_exists() {
     let root = project_root();
-    let mut files = ["docs", "src", "tests"].map(|folder| markdown_files(&root.join(folder))).concat();
+    let mut files = ["docs", "src", "tests"].map(|folder| find_files(&root.join(folder), "md")).concat();
     files.extend(["README.md", "ARCHITECTURE.md", "CONTRIBUTING.md"].map(|name| root.join(name)));
     assert!(linked_paths(&root.join("README.md")).contains(&"ARCHITECTURE.md".to_owned()));
     for file in files {
@@ -43,7 +28,7 @@ fn every_linked_file_exists() {
 
 #[test]
 fn the_user_guide_does_not_link_into_the_source() {
-    for file in markdown_files(&project_root().join("docs")) {
+    for file in find_files(&project_root().join("docs"), "md") {
         for target in linked_paths(&file) {
             assert!(!target.contains("../src/"), "{} sends users to {target}", file.display());
         }

@@ -3,11 +3,13 @@
 use std::collections::BTreeSet;
 use std::process::Command;
 
+use crate::files::project_root;
+
 /// Returns a line for each crate that these arguments of cargo compile, with its features.
 fn crates(args: &str) -> BTreeSet<String> {
     let mut cargo = Command::new(env!("CARGO"));
     cargo.args(["tree", "--locked", "--prefix", "none", "--format", "{p} [{f}]"]).args(args.split_whitespace());
-    cargo.current_dir(concat!(env!("CARGO_MANIFEST_DIR"), "/../../.."));
+    cargo.current_dir(project_root());
     let output = cargo.output().expect("cargo runs");
     assert!(output.status.success(), "{}", String::from_utf8_lossy(&output.stderr));
     String::from_utf8_lossy(&output.stdout).lines().map(|line| line.trim_end_matches(" (*)").to_owned()).collect()

@@ -4,6 +4,7 @@ mod crate_order;
 mod cycles;
 mod docs;
 mod features;
+mod files;
 mod imports;
 mod labels;
 mod layers;

@@ -3,6 +3,8 @@
 use std::fs;
 use std::path::Path;
 
+use crate::files::find_files;
+
 pub(crate) struct Module {
     /// The path from the crate's root, which itself has an empty path.
     pub(crate) path: Vec<String>,
@@ -26,15 +28,10 @@ impl Module {
 /// Reads the modules in a crate's `src`, except those that only tests use.
 pub(crate) fn read_modules(src: &Path) -> Vec<Module> {
     let mut modules = Vec::new();
-    let mut pending = vec![src.to_owned()];
-    while let Some(path) = pending.pop() {
-        if path.file_stem().is_some_and(|stem| stem == "tests" || stem == "fixture") {
-            continue;
-        }
-        if let Ok(entries) = fs::read_dir(&path) {
-            pending.extend(entries.flatten().map(|entry| entry.path()));
-        } else if path.extension().is_some_and(|extension| extension == "rs") {
-            let file = path.strip_prefix(src).expect("the walk starts at `src`").to_string_lossy();
+    for path in find_files(src, "rs") {
+        let file = path.strip_prefix(src).expect("the walk starts at `src`").to_string_lossy();
+        let is_for_tests = file.trim_end_matches(".rs").split('/').any(|name| name == "tests" || name == "fixture");
+        if !is_for_tests {
             modules.push(Module::new(&file, &fs::read_to_string(&path).expect("sources are UTF-8")));
         }
     }

@@ -3,17 +3,12 @@
 use std::fs;
 use std::path::Path;
 
+use super::files::find_files;
 use super::metadata::packages;
 
 /// Returns the text of the Rust files at or below a path.
 fn sources(path: &Path) -> String {
-    match fs::read_dir(path) {
-        Ok(entries) => entries.flatten().map(|entry| sources(&entry.path())).collect(),
-        Err(_) if path.extension().is_some_and(|ending| ending == "rs") => {
-            fs::read_to_string(path).expect("it is text")
-        }
-        Err(_) => String::new(),
-    }
+    find_files(path, "rs").iter().map(|file| fs::read_to_string(file).expect("sources are UTF-8")).collect()
 }
 
 /// Whether the code, outside of comments, imports the crate or begins a path with it.
