@@ -72,7 +72,9 @@ fn check_incident(lesson: &Lesson, file: Location<'_>) {
     if !lesson.page.has_section(Incident::ANCHOR) {
         file.advise("no section describes the incident", "end the heading of its section with {#incident}");
     }
-    if !lesson.meta.sources.iter().any(|source| source.url == incident.url) {
+    if let Some(url) = &incident.url
+        && !lesson.meta.sources.iter().any(|source| source.url == *url)
+    {
         file.advise("the incident report is not among the sources", "add its `url` to [[sources]]");
     }
 }

@@ -1,14 +1,18 @@
 //! Parses a Markdown file into its front matter and a syntax tree.
 
-use core::ops::Range;
 use std::collections::BTreeMap;
+use std::collections::btree_map::Entry;
+use std::path::Path;
 
-use pulldown_cmark::{Event, Tag};
-use serde::de::DeserializeOwned;
+use model::words::capitalize;
+use pulldown_cmark::{Event, Options, Tag};
 
 use super::fenced::{self, FencedBlock};
-use super::markdown::{Token, split_elements, take_content, tokenize};
-use super::toml_text::{self, Parsed};
+use super::front_matter::{self, FrontMatter};
+use super::gfm::{anchors, containers, headings, raw_html, text, unsupported};
+use super::markdown::{Token, take_content, tokenize_with};
+use super::spec::front_matter::PageSpec;
+use super::toml_text::Parsed;
 use crate::problem::Location;
 use crate::snippet::Snippet;
 
@@ -16,13 +20,19 @@ use crate::snippet::Snippet;
 pub(crate) struct Document<'a, T> {
     /// `None` if it has errors. The body is still worth checking then.
     pub(crate) front_matter: Option<Parsed<'a, T>>,
+    /// Plain text for a page without a title in TOML: the title in YAML, the first heading, or the file's name.
+    pub(crate) default_title: String,
+    /// Plain text from YAML; may be empty.
+    pub(crate) default_deck: String,
     pub(crate) body: Body<'a>,
 }
 
 pub(crate) struct Body<'a> {
     pub(crate) source: Snippet<'a>,
+    /// The names and values of the front matter's fields that are shown above the text.
+    pub(crate) properties: Vec<(String, String)>,
     pub(crate) nodes: Vec<Node<'a>>,
-    /// The footnotes' definitions, by label.
+    /// The footnotes' definitions, by their labels in lower case.
     pub(crate) footnotes: BTreeMap<String, Footnote<'a>>,
 }
 
@@ -37,7 +47,7 @@ impl<'a> Body<'a> {
 
 /// A top-level element of a page.
 pub(crate) enum Node<'a> {
-    /// A paragraph, heading, list, table, quote or ordinary code block. Never empty.
+    /// A paragraph, heading, list, table, quote, HTML element or ordinary code block. Never empty.
     Prose(Vec<Token<'a>>),
     Fenced(Box<FencedBlock<'a>>),
 }
@@ -47,44 +57,62 @@ pub(crate) struct Footnote<'a> {
     pub(crate) tokens: Vec<Token<'a>>,
 }
 
-pub(crate) fn parse<T: DeserializeOwned>(file: Snippet<'_>) -> Option<Document<'_, T>> {
-    let (front_matter, body) = split_front_matter(file)?;
-    Some(Document { front_matter: toml_text::parse(front_matter), body: parse_body(body) })
+pub(crate) fn parse<T: PageSpec>(file: Snippet<'_>) -> Option<Document<'_, T>> {
+    let (FrontMatter { parsed, plain }, source) = front_matter::split::<T>(file)?;
+    let spec = parsed.as_ref().map(|parsed| &parsed.spec);
+    let mut tokens = tokenize_page(source, &spec.map(T::reserved_ids).unwrap_or_default());
+
+    let declared_title = spec.and_then(T::title).map(toml::Spanned::get_ref).or(plain.title.as_ref());
+    let heading = headings::take_title(&mut tokens, declared_title.map(String::as_str));
+    Some(Document {
+        front_matter: parsed,
+        default_title: plain.title.or(heading).unwrap_or_else(|| title_from_path(Path::new(file.location.file))),
+        default_deck: plain.deck,
+        body: Body { properties: plain.properties, ..build_body(&tokens, source) },
+    })
 }
 
-/// Parses Markdown that has no front matter.
+/// Parses Markdown that has neither front matter nor a title.
 pub(crate) fn parse_body(source: Snippet<'_>) -> Body<'_> {
-    let (tokens, footnotes) = extract_footnotes(&tokenize(source));
-    let nodes = split_elements(&tokens).map(|element| match fenced::recognize(element, source) {
-        Some((kind, toml)) => Node::Fenced(Box::new(fenced::parse(kind, toml))),
-        None => Node::Prose(element.to_vec()),
-    });
-    Body { source, nodes: nodes.collect(), footnotes }
+    build_body(&tokenize_page(source, &[]), source)
 }
 
-fn split_front_matter(file: Snippet<'_>) -> Option<(Snippet<'_>, Snippet<'_>)> {
-    if let Some(opening) = find_delimiter(file.text, 0)
-        && file.text[..opening.start].trim().is_empty()
-        && let Some(closing) = find_delimiter(file.text, opening.end)
-    {
-        Some((file.slice(opening.end..closing.start), file.slice(closing.end..file.text.len())))
-    } else if file.text.trim_start().starts_with("---") {
-        let help = "write it as TOML between two lines of +++, such as title = \"…\"";
-        file.location.fail("the front matter is YAML", help)
-    } else {
-        file.location.fail("the front matter is missing", "begin the file with TOML between two lines of +++")
-    }
+fn tokenize_page<'a>(source: Snippet<'a>, reserved_ids: &[&str]) -> Vec<Token<'a>> {
+    let tokens = tokenize_with(source, Options::ENABLE_STRIKETHROUGH | Options::ENABLE_TASKLISTS);
+    let tokens = headings::restore_braces(tokens, source.text);
+    let tokens = text::merge(&raw_html::split(&tokens));
+    unsupported::report(&tokens, source);
+    // GitHub derives a heading's id from an emoji's code, not from the emoji.
+    let tokens = anchors::assign(tokens, source, reserved_ids);
+    text::add_links_and_emoji(tokens)
 }
 
-/// Finds the first `+++` line at or after `offset`.
-fn find_delimiter(text: &str, mut offset: usize) -> Option<Range<usize>> {
-    for line in text[offset..].split_inclusive('\n') {
-        if line.trim() == "+++" {
-            return Some(offset..offset + line.len());
-        }
-        offset += line.len();
+fn build_body<'a>(tokens: &[Token<'a>], source: Snippet<'a>) -> Body<'a> {
+    let (mut tokens, footnotes) = extract_footnotes(tokens);
+    headings::normalize_levels(&mut tokens);
+    let mut nodes = Vec::new();
+    for mut element in containers::group(&tokens, source) {
+        headings::demote_nested(&mut element[1..]);
+        nodes.push(match fenced::recognize(&element, source) {
+            Some((kind, toml)) => Node::Fenced(Box::new(fenced::parse(kind, toml))),
+            None => Node::Prose(element),
+        });
     }
-    None
+    Body { source, properties: Vec::new(), nodes, footnotes }
+}
+
+/// Turns `2026-03-14-checkout_outage.md` into "2026-03-14 checkout outage". A README is named after its folder.
+fn title_from_path(path: &Path) -> String {
+    let stem = path.file_stem().unwrap_or_default();
+    let is_generic = stem.eq_ignore_ascii_case("readme") || stem.eq_ignore_ascii_case("index");
+    let name = path.parent().and_then(Path::file_name).filter(|_| is_generic).unwrap_or(stem);
+    let mut title = String::new();
+    for word in name.to_string_lossy().split(['-', '_']) {
+        let is_within_date = title.ends_with(char::is_numeric) && word.starts_with(char::is_numeric);
+        title.push(if is_within_date { '-' } else { ' ' });
+        title.push_str(word);
+    }
+    capitalize(title.trim())
 }
 
 /// Separates the main text from the footnotes' definitions.
@@ -96,10 +124,12 @@ fn extract_footnotes<'a>(mut tokens: &[Token<'a>]) -> (Vec<Token<'a>>, BTreeMap<
             main_text.push(token.clone());
             continue;
         };
-        let content = take_content(&mut tokens);
-        let footnote = Footnote { location: token.location, tokens: content.to_vec() };
-        if footnotes.insert(label.to_string(), footnote).is_some() {
-            token.location.error(format!("the note `{label}` is defined twice"), "rename one");
+        let mut content = take_content(&mut tokens).to_vec();
+        headings::demote_nested(&mut content);
+        if let Entry::Vacant(entry) = footnotes.entry(label.to_lowercase()) {
+            entry.insert(Footnote { location: token.location, tokens: content });
+        } else {
+            token.location.advise(format!("the note `{label}` is defined twice"), "rename one");
         }
     }
     (main_text, footnotes)

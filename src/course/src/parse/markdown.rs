@@ -1,8 +1,8 @@
-//! The Markdown of lessons: CommonMark with tables, footnotes, callouts (GitHub's alerts) and smart punctuation.
+//! Splits Markdown into tokens that know their lines. A page's text then goes through the passes in `gfm`.
 
 use core::ops::Range;
 
-use pulldown_cmark::{Event, Options, Parser, Tag, TagEnd};
+use pulldown_cmark::{Event, LinkType, Options, Parser, Tag, TagEnd};
 
 use super::control::is_control;
 use crate::problem::Location;
@@ -13,12 +13,50 @@ use crate::snippet::Snippet;
 pub(crate) struct Token<'a> {
     pub(crate) event: Event<'a>,
     pub(crate) location: Location<'a>,
+    /// An id that links can point to. The event of such a token is an empty text.
+    pub(crate) anchor: Option<String>,
     /// The token's bytes within `source`.
     pub(super) range: Range<usize>,
     source: &'a str,
 }
 
 impl<'a> Token<'a> {
+    /// Returns another event at the same position.
+    pub(super) fn with_event(&self, event: Event<'a>) -> Self {
+        Self { event, location: self.location, anchor: None, range: self.range.clone(), source: self.source }
+    }
+
+    pub(super) fn with_text(&self, text: &str) -> Self {
+        self.with_event(Event::Text(text.to_owned().into()))
+    }
+
+    pub(super) fn with_anchor(&self, id: &str) -> Self {
+        Self { anchor: Some(id.to_owned()), ..self.with_text("") }
+    }
+
+    /// Returns the start of a link at the same position.
+    pub(super) fn with_link(&self, address: &str, title: &str) -> Self {
+        self.with_event(Event::Start(Tag::Link {
+            link_type: LinkType::Inline,
+            dest_url: address.to_owned().into(),
+            title: title.to_owned().into(),
+            id: "".into(),
+        }))
+    }
+
+    /// Returns whether this is white space or an anchor.
+    pub(crate) fn is_blank(&self) -> bool {
+        match &self.event {
+            Event::Text(text) => text.trim_ascii().is_empty(),
+            event => *event == Event::SoftBreak,
+        }
+    }
+
+    /// Returns the Markdown source of this token, which for a start tag is that of the entire element.
+    pub(crate) fn source(&self) -> &'a str {
+        &self.source[self.range.clone()]
+    }
+
     /// Returns the Markdown source from the start of this token onwards.
     pub(crate) fn remaining_source(&self) -> &'a str {
         &self.source[self.range.start..]
@@ -39,7 +77,12 @@ impl<'a> Token<'a> {
 }
 
 pub(crate) fn tokenize(markdown: Snippet<'_>) -> Vec<Token<'_>> {
-    let options = Options::ENABLE_TABLES
+    tokenize_with(markdown, Options::empty())
+}
+
+pub(super) fn tokenize_with(markdown: Snippet<'_>, extensions: Options) -> Vec<Token<'_>> {
+    let options = extensions
+        | Options::ENABLE_TABLES
         | Options::ENABLE_FOOTNOTES
         | Options::ENABLE_SMART_PUNCTUATION
         | Options::ENABLE_HEADING_ATTRIBUTES
@@ -53,9 +96,17 @@ pub(crate) fn tokenize(markdown: Snippet<'_>) -> Vec<Token<'_>> {
         if follows_emphasis && event == Event::Text("‘".into()) {
             event = Event::Text("’".into());
         }
+        // Only quotes are curled. Hyphens and dots may be part of a command, such as `--force` or `./...`.
+        if let Event::Text(text) = &mut event
+            && text.starts_with(['–', '—', '…'])
+            && markdown.text[range.clone()].starts_with(['-', '.'])
+        {
+            *text = markdown.text[range.clone()].into();
+        }
         follows_emphasis = matches!(event, Event::End(TagEnd::Emphasis));
         let line = markdown.location.line + line_ends.partition_point(|&end| end < range.start);
-        tokens.push(Token { event, location: markdown.location.with_line(line), range, source: markdown.text });
+        let location = markdown.location.with_line(line);
+        tokens.push(Token { event, location, anchor: None, range, source: markdown.text });
     }
     tokens
 }
@@ -109,16 +160,31 @@ pub(crate) fn count_words(tokens: &[Token<'_>]) -> usize {
     texts.flat_map(|text| text.split_whitespace()).filter(|word| word.contains(char::is_alphanumeric)).count()
 }
 
-pub(crate) fn strip_markup(tokens: &[Token<'_>]) -> String {
+/// Returns the text that a reader sees, which excludes the descriptions of pictures.
+pub(crate) fn strip_markup(mut tokens: &[Token<'_>]) -> String {
     let mut stripped = String::new();
-    for token in tokens {
+    while let Some(token) = tokens.split_off_first() {
         match &token.event {
             Event::Text(text) | Event::Code(text) => stripped.push_str(text),
-            Event::InlineHtml(html) if !is_comment(html) => stripped.push_str(html),
+            Event::SoftBreak | Event::HardBreak => stripped.push(' '),
+            Event::Start(Tag::Image { .. }) => {
+                take_content(&mut tokens);
+            }
             _ => {}
         }
     }
-    stripped
+    replace_unprintable(&stripped)
+}
+
+/// Replaces the characters that HTML forbids, such as the escape codes in a pasted log.
+pub(crate) fn replace_unprintable(text: &str) -> String {
+    let is_noncharacter = |c: char| matches!(c, '\u{fdd0}'..='\u{fdef}') || u32::from(c) & 0xfffe == 0xfffe;
+    text.replace(|c: char| (c.is_control() && !c.is_ascii_whitespace()) || is_noncharacter(c), "\u{fffd}")
+}
+
+/// Returns the language in the text after an opening fence, without options as in `rust,ignore` or `js{2}`.
+pub(crate) fn language_of(info: &str) -> &str {
+    info.split(|c: char| !c.is_alphanumeric() && !"+#-_".contains(c)).find(|word| !word.is_empty()).unwrap_or_default()
 }
 
 pub(crate) fn is_comment(html: &str) -> bool {

@@ -3,12 +3,11 @@
 use super::index::CourseIndex;
 use super::links::{Linker, PageId, PageLinks};
 use super::page;
-use super::plain_text::plain_text;
+use super::plain_text::{page_deck, page_title};
 use super::values::ValueCache;
 use crate::parse::document::Document;
 use crate::parse::spec::course::CourseSpec;
 use crate::parse::spec::front_matter::HomeSpec;
-use crate::parse::toml_text::Parsed;
 use crate::types::{Home, Origin, Page};
 
 /// Returns the links even if the front matter is invalid, so that they still get checked.
@@ -19,11 +18,8 @@ pub(crate) fn resolve(
 ) -> (Option<Home>, PageLinks) {
     let mut linker = Linker::new(PageId::Home, document.body.source.location.file, index);
     let page = page::resolve(&document.body, &mut linker, cache);
-    let home = document.front_matter.as_ref().map(|Parsed { toml, spec }| Home {
-        title: plain_text(toml.field_by_key("title", &spec.title)),
-        deck: plain_text(toml.field_by_key("deck", &spec.deck)),
-        page,
-    });
+    let home =
+        document.front_matter.is_some().then(|| Home { title: page_title(document), deck: page_deck(document), page });
     (home, linker.links)
 }
 

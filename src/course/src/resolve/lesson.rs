@@ -4,7 +4,7 @@ use super::catalog::ListedLesson;
 use super::index::CourseIndex;
 use super::links::{Linker, PageId, PageLinks};
 use super::page;
-use super::plain_text::plain_text;
+use super::plain_text::{page_deck, page_title, plain_text};
 use super::prose::render_inline;
 use super::values::ValueCache;
 use crate::parse::document::{Body, Document};
@@ -35,7 +35,7 @@ pub(crate) fn resolve(
     let mut meta = None;
     if let Some(front_matter) = &document.front_matter {
         page.unsourced_numbers = numbers::find_unsourced(front_matter.toml.text, body);
-        meta = Some(resolve_front_matter(front_matter, listed, &page, &mut linker));
+        meta = Some(resolve_front_matter(document, front_matter, listed, &page, &mut linker));
     }
     ResolvedLesson { meta, page, links: linker.links }
 }
@@ -56,6 +56,7 @@ pub(crate) fn resolve_frozen(
 }
 
 fn resolve_front_matter(
+    document: &Document<'_, LessonSpec>,
     Parsed { toml, spec }: &Parsed<'_, LessonSpec>,
     listed: &ListedLesson,
     page: &Page,
@@ -68,11 +69,13 @@ fn resolve_front_matter(
         let help = format!("course.toml gives it the number {}", listed.number);
         toml.at(number).error(format!("this is not lesson {}", number.get_ref()), help);
     }
-    let title = plain_text(toml.field(&spec.title));
+    let title = page_title(document);
     if let Some(listed_title) = &listed.title
+        && let Some(declared_title) = &spec.title
         && *listed_title != title
     {
-        toml.at(&spec.title).error(format!("the title is “{title}”"), format!("course.toml calls it “{listed_title}”"));
+        toml.at(declared_title)
+            .error(format!("the title is “{title}”"), format!("course.toml calls it “{listed_title}”"));
     }
     for id in &spec.builds_on {
         linker.index.check_lesson_exists(toml.field(id));
@@ -81,8 +84,8 @@ fn resolve_front_matter(
     let mut render = |markdown| render_inline(toml.field(markdown), linker);
     Meta {
         number: listed.number,
-        title,
-        deck: plain_text(toml.field_by_key("deck", &spec.deck)),
+        title: listed.title.clone().unwrap_or(title),
+        deck: page_deck(document),
         minutes: spec.minutes.map_or_else(|| default_minutes(page), u32::from),
         goals: spec.goals.iter().map(&mut render).collect(),
         misconception: spec.misconception.as_ref().map(&mut render),
@@ -102,13 +105,19 @@ fn default_minutes(page: &Page) -> u32 {
 }
 
 fn resolve_incident(spec: &IncidentSpec, toml: Snippet<'_>) -> Incident {
-    let url = toml.field(&spec.url);
-    let render = |markdown| plain_text(Snippet::new(markdown, url.location));
+    let location = toml.at(&spec.date);
+    let render = |markdown| plain_text(Snippet::new(markdown, location));
+    let date = match spec.date.get_ref() {
+        toml::Value::String(text) => Some(render(text)),
+        toml::Value::Datetime(date) => Some(date.to_string()),
+        toml::Value::Integer(year) => Some(year.to_string()),
+        _ => location.fail("this is not a date", "write 2026-03-14, or any text in quotes"),
+    };
     Incident {
         title: render(&spec.title),
         organisation: render(&spec.who),
-        date: render(&spec.date),
-        url: resolve_url(url),
+        date: date.unwrap_or_default(),
+        url: spec.url.as_ref().map(|url| resolve_url(toml.field(url))),
     }
 }
 

@@ -5,7 +5,7 @@ use pulldown_cmark::{Event, HeadingLevel, Tag};
 use super::blocks::{self, PageContext};
 use super::figures::Figures;
 use super::links::{AnchorKind, Linker};
-use super::prose::{Footnotes, MainText, Renderer};
+use super::prose::{Footnotes, MainText, Renderer, render_properties};
 use super::values::{ValueCache, ValueResolver};
 use crate::parse::document::{Body, Node};
 use crate::parse::fenced::{BlockSpec, FencedBlock};
@@ -25,7 +25,7 @@ pub(crate) fn resolve<'a>(body: &'a Body<'a>, linker: &mut Linker<'a>, cache: &m
             word_count: body.footnotes.values().map(|footnote| count_words(&footnote.tokens)).sum(),
             ..Page::default()
         },
-        pending_html: String::new(),
+        pending_html: render_properties(&body.properties),
     };
     for node in &body.nodes {
         match node {
@@ -116,5 +116,6 @@ impl PageBuilder<'_, '_> {
 
 fn is_practice_heading(token: &Token<'_>) -> bool {
     let Event::Start(Tag::Heading { level: HeadingLevel::H2, id, .. }) = &token.event else { return false };
-    id.as_deref() == Some(Practice::ANCHOR)
+    // A section that merely has the title "Practice" is not optional.
+    id.as_deref() == Some(Practice::ANCHOR) && token.source().contains('{')
 }

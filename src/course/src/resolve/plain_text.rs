@@ -2,11 +2,13 @@
 
 use pulldown_cmark::{Event, Tag, TagEnd};
 
+use crate::parse::document::Document;
 use crate::parse::markdown::{Token, tokenize};
+use crate::parse::spec::front_matter::PageSpec;
 use crate::problem::{Location, Markup, ProblemKind};
 use crate::snippet::Snippet;
 
-/// Applies smart punctuation, and keeps `` `code` `` and `*A*` as they are. Reports other markup and `{{values}}`.
+/// Curls quotes, and keeps `` `code` `` and `*A*` as they are. Reports other markup and `{{values}}`.
 pub(super) fn plain_text(markdown: Snippet<'_>) -> String {
     let tokens = tokenize(markdown);
     if tokens.iter().any(opens_value) {
@@ -18,6 +20,20 @@ pub(super) fn plain_text(markdown: Snippet<'_>) -> String {
 /// Like [`plain_text`], but leaves `{{values}}` for the caller to fill in.
 pub(super) fn plain_text_with_values(markdown: Snippet<'_>) -> String {
     render(&tokenize(markdown), markdown.location)
+}
+
+pub(super) fn page_title(document: &Document<'_, impl PageSpec>) -> String {
+    let declared = document.front_matter.as_ref().and_then(|parsed| Some(parsed.toml.field(parsed.spec.title()?)));
+    declared.map_or_else(|| document.default_title.clone(), plain_text)
+}
+
+pub(super) fn page_deck(document: &Document<'_, impl PageSpec>) -> String {
+    match &document.front_matter {
+        Some(parsed) if !parsed.spec.deck().is_empty() => {
+            plain_text(parsed.toml.field_by_key("deck", parsed.spec.deck()))
+        }
+        _ => document.default_deck.clone(),
+    }
 }
 
 /// Counts the characters of plain text that a reader sees.

@@ -41,6 +41,12 @@ impl<'a> ValueResolver<'a> {
         let mut filled = String::new();
         let mut rest = text;
         while let Some((before, inside)) = rest.split_once("{{") {
+            if !self.is_value(inside) {
+                self.report_template_tag(inside, start);
+                filled.extend([before, "{{"]);
+                rest = inside;
+                continue;
+            }
             let Some((expression, after)) = inside.split_once("}}") else {
                 let line = self.find_line(start, |line| line.rfind("{{") > line.rfind("}}"));
                 start.with_line(line).error("a value is not closed", "end it with }}, or write \\{{ for two braces");
@@ -54,6 +60,23 @@ impl<'a> ValueResolver<'a> {
         filled + rest
     }
 
+    /// Returns whether the text after `{{` is meant as a value, as opposed to a tag of Helm, Hugo or another tool.
+    fn is_value(&self, text: &str) -> bool {
+        let expression = text.split(['{', '}']).next().unwrap_or_default();
+        let mut words = expression.split_whitespace();
+        let names_lab = words.next().is_some_and(|id| self.figures.labs.iter().any(|block| block.lab.id == id));
+        let names_time = words.next().is_some_and(|time| time.ends_with('s') && time.parse::<Span>().is_ok());
+        names_lab || names_time || is_arithmetic(expression)
+    }
+
+    fn report_template_tag(&self, text: &str, start: Location<'_>) {
+        // The parser has already reported an include.
+        if !text.starts_with("#include") {
+            let help = "put it in backticks, or write \\{{; a computed value looks like {{two-leaders 4s leaders}}";
+            start.with_line(self.find_line(start, |_| true)).advise("this template tag is shown as text", help);
+        }
+    }
+
     /// Finds the first matching line from `start` on. The search wraps around, because a footnote can be anywhere.
     fn find_line(&self, start: Location<'_>, is_match: impl Fn(&str) -> bool) -> usize {
         let split = self.source_lines.partition_point(|line| line.location.line < start.line);
@@ -62,8 +85,7 @@ impl<'a> ValueResolver<'a> {
     }
 
     fn evaluate(&mut self, expression: Snippet<'_>) -> Option<String> {
-        let is_arithmetic = expression.text.chars().all(|c| c.is_ascii_digit() || " .+-*/^()".contains(c));
-        if is_arithmetic { calculate(expression) } else { self.measure_cached(expression) }
+        if is_arithmetic(expression.text) { calculate(expression) } else { self.measure_cached(expression) }
     }
 
     fn measure_cached(&mut self, expression: Snippet<'_>) -> Option<String> {
@@ -87,6 +109,11 @@ impl<'a> ValueResolver<'a> {
         self.cache.0.insert(expression.text.to_owned(), measurement);
         Some(formatted)
     }
+}
+
+fn is_arithmetic(expression: &str) -> bool {
+    expression.contains(|c: char| c.is_ascii_digit())
+        && expression.chars().all(|c| c.is_ascii_digit() || " .+-*/^()".contains(c))
 }
 
 fn calculate(expression: Snippet<'_>) -> Option<String> {

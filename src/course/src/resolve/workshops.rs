@@ -2,7 +2,7 @@
 
 use super::index::CourseIndex;
 use super::links::{Linker, PageId, PageLinks};
-use super::plain_text::plain_text;
+use super::plain_text::{page_deck, page_title};
 use super::values::ValueCache;
 use super::{page, tracks};
 use crate::parse::document::Document;
@@ -31,8 +31,8 @@ pub(crate) fn resolve(
     if tracks.is_empty() && index.is_remix {
         tracks.push(tracks::default_track(lessons));
     }
-    let title = plain_text(toml.field_by_key("title", &spec.title));
-    let deck = plain_text(toml.field_by_key("deck", &spec.deck));
+    let title = page_title(document);
+    let deck = page_deck(document);
     (Some(Workshops { title, deck, tracks, page }), linker.links)
 }
 

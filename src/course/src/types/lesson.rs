@@ -49,8 +49,8 @@ pub struct Incident {
     pub organisation: String,
     /// Free text, such as `1 May 2020`.
     pub date: String,
-    /// The organisation's own report.
-    pub url: String,
+    /// The organisation's own report, if it is public.
+    pub url: Option<String>,
 }
 
 impl Incident {

@@ -5,6 +5,8 @@ mod blame;
 mod cache;
 mod common;
 mod experiments;
+mod gfm_spec;
+mod github_markdown;
 mod golden;
 mod headlines;
 mod instructions;

@@ -119,16 +119,16 @@ fn all_errors_are_reported_at_once_without_follow_on_errors() {
 }
 
 #[test]
-fn raw_html_is_escaped() {
-    let course = read_alone("A Vec<u8>.\n\n<script>\nx\n</script>\n\n<!--\nhidden\n-->\n\n## On <b>\n").unwrap();
+fn unsupported_html_is_escaped() {
+    let course = read_alone("A Vec<u8>.\n\n<script>\nx\n</script>\n\n<!--\nhidden\n-->\n\n## On <T>\n").unwrap();
     let html = prose(&course, "ours");
     assert!(html.starts_with("<p>A Vec&lt;u8&gt;.</p>\n<p>&lt;script&gt;\nx\n&lt;/script&gt;\n</p>\n<h2"), "{html}");
-    assert_eq!(course.lesson("ours").unwrap().page.sections[0].title, "On <b>");
+    assert_eq!(course.lesson("ours").unwrap().page.sections[0].title, "On <T>");
 }
 
 #[test]
 fn markup_that_ends_up_as_text_gets_a_warning() {
-    let text = format!("[Play](play:l 0s..1s), or [write](mailto:a@example.org).\n\nA<br>B `](play:`\n\n{LAB}```\n");
+    let text = format!("[Play](play:l 0s..1s), or [write](mailto:a@example.org).\n\nA<video>B `](play:`\n\n{LAB}```\n");
     let warnings: Vec<_> =
         read_alone(&text).unwrap().warnings.into_iter().map(|warning| (warning.line, warning.kind)).collect();
     assert_eq!(

@@ -96,15 +96,6 @@ fn a_byte_order_mark_and_crlf_make_no_difference() {
 }
 
 #[test]
-fn a_heading_without_letters_needs_an_id() {
-    assert_error(
-        "## A first section",
-        "## 🙂",
-        "agreement/electing.md:14: no id can be derived from this heading; add {#an-id} after it",
-    );
-}
-
-#[test]
 fn a_toml_syntax_error_is_reported_on_its_line() {
     assert_error("seed = 7", "seed 7", "agreement/electing.md:25: key with no value, expected `=`");
     assert_error(
@@ -149,7 +140,11 @@ fn a_missing_key_is_named() {
         "",
         "agreement/electing.md:18: `caption` is missing; add `caption = …`",
     );
-    assert_error("title = \"Electing\"\n", "", "agreement/electing.md:1: `title` is missing; add `title = …`");
+    assert_error(
+        "title = \"Raft\"\n",
+        "",
+        "agreement/electing.md:9: `title` is missing from [[sources]]; add `title = …`",
+    );
     assert_error(
         "text = \"Two leaders\"\n",
         "",
@@ -519,8 +514,8 @@ fn ids_must_be_well_formed_and_unique_on_a_page() {
     );
     assert_error(
         "Some prose.",
-        "Some prose.\n\n### A first section",
-        "agreement/electing.md:18: the id `a-first-section` is already taken on line 14; add {#another} after the heading",
+        "Some prose.\n\n### One {#a}\n### Two {#a}",
+        "agreement/electing.md:19: the id `a` is already taken on line 18; add {#another} after the heading",
     );
 }
 
@@ -681,26 +676,6 @@ fn unsupported_markdown_is_rejected() {
         "Some prose.",
         "![x](y.png)",
         "agreement/electing.md:16: lessons can't contain images; show it in a lab, or describe it",
-    );
-    assert_error(
-        "Some prose.",
-        "# Title",
-        "agreement/electing.md:16: a heading of level 1; use ## for sections and ### within them; the title goes in the front matter",
-    );
-    assert_error(
-        "Some prose.",
-        "### See [above](#a-first-section)",
-        "agreement/electing.md:16: a heading can't contain a link, a term or a note; link from the text: the heading is a link to itself",
-    );
-    assert_error(
-        "Some prose.",
-        "Some prose.[^x]",
-        "agreement/electing.md:16: there is no note `x`; add a line `[^x]: …`",
-    );
-    assert_error(
-        "Some prose.",
-        "[^x]: A note.",
-        "agreement/electing.md:16: nothing refers to the note `x`; write [^x] in the text, or remove it",
     );
 }
 

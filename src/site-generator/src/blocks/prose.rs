@@ -14,7 +14,10 @@ pub(super) fn render(html: &str, incident: Option<&Incident>) -> String {
         let citation = html! {
             p.incident {
                 b { (incident.organisation) } ", " (incident.date) ": "
-                a href=(incident.url) rel="noreferrer" { (incident.title) }
+                @match &incident.url {
+                    Some(url) => a href=(url) rel="noreferrer" { (incident.title) },
+                    None => (incident.title),
+                }
             }
         };
         html.insert_str(offset, &citation.into_string());

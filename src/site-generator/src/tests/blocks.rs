@@ -7,7 +7,7 @@ use crate::components::render_cache::RenderCache;
 use crate::pages;
 use crate::util::files;
 
-const CHALLENGE: &str = "
+pub(super) const CHALLENGE: &str = "
 ```history
 id = 'h'
 title = 'T'
@@ -33,7 +33,7 @@ decision = [{ topic = 'T', title = 'T', text = 'T' }]
 ";
 
 /// Renders one page of a course whose only lesson, `ours`, has this Markdown.
-fn render_page(path: &str, markdown: &str) -> String {
+pub(super) fn render_page(path: &str, markdown: &str) -> String {
     let folder = tempfile::tempdir().unwrap();
     let write = |name: &str, text: &str| files::write(&folder.path().join(name), text.as_bytes()).unwrap();
     write("course.toml", "title = 'T'\nlessons = ['ours']");

@@ -46,7 +46,7 @@ pub(super) fn course() -> Course {
                     title: "What happened".into(),
                     organisation: "A & B".into(),
                     date: "1 May 2020".into(),
-                    url: "https://example.org/postmortem".into(),
+                    url: Some("https://example.org/postmortem".into()),
                 }),
                 takeaways: vec!["remember".into()],
                 sources: Vec::new(),

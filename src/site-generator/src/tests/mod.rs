@@ -3,5 +3,6 @@
 mod blocks;
 mod fixture;
 mod lesson_page;
+mod markdown;
 mod other_pages;
 mod site;

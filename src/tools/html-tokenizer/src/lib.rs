@@ -9,3 +9,9 @@ pub use html5gum::{StartTag, Token};
 pub fn tokens(html: &str) -> Box<dyn Iterator<Item = Token> + '_> {
     Box::new(html5gum::Tokenizer::new(html).map(|Ok(token)| token))
 }
+
+/// Like [`tokens`], with each token's byte offsets.
+pub fn spanned_tokens(html: &str) -> Box<dyn Iterator<Item = Token<usize>> + '_> {
+    let emitter = html5gum::DefaultEmitter::<usize>::new_with_span();
+    Box::new(html5gum::Tokenizer::new_with_emitter(html, emitter).map(|Ok(token)| token))
+}

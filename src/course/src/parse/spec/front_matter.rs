@@ -1,16 +1,26 @@
 //! The front matter of each kind of page.
 
 use serde::Deserialize;
+use serde::de::DeserializeOwned;
 use toml::Spanned;
 
 use super::course::TrackSpec;
+
+pub(crate) trait PageSpec: DeserializeOwned {
+    fn title(&self) -> Option<&Spanned<String>>;
+
+    fn deck(&self) -> &str;
+
+    /// Lists the ids of the elements that the site adds to this page, which a heading therefore can't have.
+    fn reserved_ids(&self) -> Vec<&'static str>;
+}
 
 /// A lesson's front matter.
 #[derive(Debug, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub(crate) struct LessonSpec {
     pub(crate) number: Option<Spanned<u32>>,
-    pub(crate) title: Spanned<String>,
+    pub(crate) title: Option<Spanned<String>>,
     #[serde(default)]
     pub(crate) deck: String,
     pub(crate) minutes: Option<u16>,
@@ -27,14 +37,34 @@ pub(crate) struct LessonSpec {
     pub(crate) sources: Vec<SourceSpec>,
 }
 
+impl PageSpec for LessonSpec {
+    fn title(&self) -> Option<&Spanned<String>> {
+        self.title.as_ref()
+    }
+
+    fn deck(&self) -> &str {
+        &self.deck
+    }
+
+    fn reserved_ids(&self) -> Vec<&'static str> {
+        let lists = [
+            ("aims", self.goals.len()),
+            ("to-take-away", self.takeaways.len()),
+            ("further-reading", self.sources.len()),
+        ];
+        lists.into_iter().filter(|(_, length)| *length > 0).map(|(id, _)| id).collect()
+    }
+}
+
 /// `[incident]` in front matter.
 #[derive(Debug, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub(crate) struct IncidentSpec {
     pub(crate) title: String,
     pub(crate) who: String,
-    pub(crate) date: String,
-    pub(crate) url: Spanned<String>,
+    /// Text, or a TOML date.
+    pub(crate) date: Spanned<toml::Value>,
+    pub(crate) url: Option<Spanned<String>>,
 }
 
 /// `[[sources]]` in front matter.
@@ -55,16 +85,46 @@ pub(crate) struct SourceSpec {
 #[derive(Debug, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub(crate) struct HomeSpec {
-    pub(crate) title: String,
+    pub(crate) title: Option<Spanned<String>>,
+    #[serde(default)]
     pub(crate) deck: String,
+}
+
+impl PageSpec for HomeSpec {
+    fn title(&self) -> Option<&Spanned<String>> {
+        self.title.as_ref()
+    }
+
+    fn deck(&self) -> &str {
+        &self.deck
+    }
+
+    fn reserved_ids(&self) -> Vec<&'static str> {
+        vec!["contents", "repairs", "symptoms", "ways-in", "workshops"]
+    }
 }
 
 /// The front matter of `workshops.md`.
 #[derive(Debug, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub(crate) struct WorkshopsSpec {
-    pub(crate) title: String,
+    pub(crate) title: Option<Spanned<String>>,
+    #[serde(default)]
     pub(crate) deck: String,
     #[serde(default)]
     pub(crate) track: Vec<TrackSpec>,
+}
+
+impl PageSpec for WorkshopsSpec {
+    fn title(&self) -> Option<&Spanned<String>> {
+        self.title.as_ref()
+    }
+
+    fn deck(&self) -> &str {
+        &self.deck
+    }
+
+    fn reserved_ids(&self) -> Vec<&'static str> {
+        Vec::new()
+    }
 }

@@ -2,67 +2,63 @@
 
 use pulldown_cmark::{Event, HeadingLevel, Tag};
 
-use crate::parse::id::slug;
+use super::html::{escape_attribute, escape_braces};
+use crate::parse::control::is_control;
 use crate::parse::markdown::{Token, strip_markup};
 use crate::problem::Location;
 use crate::resolve::links::{AnchorKind, Linker};
-use crate::resolve::plain_text::reject_values;
 use crate::snippet::Snippet;
 use crate::types::Section;
 
 pub(super) struct Heading<'a> {
     pub(super) level: HeadingLevel,
-    /// The id from `{#id}`, if the author gave one.
-    pub(super) id: Option<&'a str>,
+    pub(super) id: &'a str,
     pub(super) content: &'a [Token<'a>],
     pub(super) location: Location<'a>,
 }
 
 impl Heading<'_> {
     /// Wraps the rendered content, and records the heading's anchor and section.
-    pub(super) fn render(
-        &self,
-        content_html: &str,
-        linker: &mut Linker<'_>,
-        sections: &mut Vec<Section>,
-    ) -> Option<String> {
-        let title = strip_markup(self.content);
-        let anchor = self.id.map_or_else(|| slug(&title), str::to_owned);
-        self.check(&anchor, content_html);
-        linker.add_anchor(Snippet::new(&anchor, self.location), AnchorKind::Heading);
+    pub(super) fn render(&self, content_html: &str, linker: &mut Linker<'_>, sections: &mut Vec<Section>) -> String {
+        self.check(content_html);
+        linker.add_anchor(Snippet::new(self.id, self.location), AnchorKind::Heading);
 
-        let mut number_html = String::new();
-        match self.level {
-            HeadingLevel::H2 => {
-                let number = linker.lesson_number().map(|lesson| format!("{lesson}.{}", sections.len() + 1));
-                if let Some(number) = &number {
-                    number_html = format!(r#"<span class="no">{number}</span>"#);
-                }
-                sections.push(Section { number: number.unwrap_or_default(), title, anchor: anchor.clone() });
+        let id = escape_attribute(self.id);
+        let mut html = escape_braces(content_html);
+        let title = strip_markup(self.content).trim().to_owned();
+        if title.is_empty() {
+            // A picture or nothing at all makes no entry in a table of contents.
+            return format!("<p id=\"{id}\">{html}</p>\n");
+        }
+        if self.level == HeadingLevel::H2 {
+            let number = linker.lesson_number().map(|lesson| format!("{lesson}.{}", sections.len() + 1));
+            if let Some(number) = &number {
+                html = format!(r#"<span class="no">{number}</span>{html}"#);
             }
-            HeadingLevel::H3 => {}
-            level => {
-                let help = "use ## for sections and ### within them; the title goes in the front matter";
-                return self.location.fail(format!("a heading of level {}", level as u8), help);
-            }
+            sections.push(Section { number: number.unwrap_or_default(), title, anchor: self.id.to_owned() });
+        }
+        // Links can't be nested.
+        if !html.contains("</a>") {
+            html = format!("<a href=\"#{id}\">{html}</a>");
         }
         let tag = self.level;
-        Some(format!("<{tag} id=\"{anchor}\"><a href=\"#{anchor}\">{number_html}{content_html}</a></{tag}>\n"))
+        format!("<{tag} id=\"{id}\">{html}</{tag}>\n")
     }
 
-    fn check(&self, anchor: &str, content_html: &str) {
-        reject_values(content_html, self.location);
-        let is_link =
-            |token: &Token<'_>| matches!(token.event, Event::Start(Tag::Link { .. }) | Event::FootnoteReference(_));
-        if self.content.iter().any(is_link) {
-            let help = "link from the text: the heading is a link to itself";
-            self.location.error("a heading can't contain a link, a term or a note", help);
+    fn check(&self, content_html: &str) {
+        if content_html.contains("{{") {
+            let help = "move a computed value to the text, or write \\{{ for two braces";
+            self.location.advise("braces in a heading are shown as text", help);
         }
-        if anchor.is_empty() {
-            self.location.error("no id can be derived from this heading", "add {#an-id} after it");
+        let is_button = |token: &Token<'_>| match &token.event {
+            Event::Start(Tag::Link { dest_url, .. }) => is_control(dest_url) || dest_url.starts_with("term:"),
+            _ => false,
+        };
+        if self.content.iter().any(is_button) {
+            self.location.error("a heading can't contain a control or a term", "move it to the text");
         }
-        if anchor.contains(['"', '\'', '<', '>', '&']) {
-            self.location.error(format!("`{anchor}` is not a valid id"), "use letters, digits and hyphens");
+        if self.id.contains(['"', '\'', '<', '>', '&']) {
+            self.location.error(format!("`{}` is not a valid id", self.id), "use letters, digits and hyphens");
         }
     }
 }

@@ -1,10 +1,13 @@
-//! Renders Markdown as HTML. This decides what a page can contain: raw HTML is escaped, and images are rejected.
+//! Renders Markdown as HTML. An author's own tags are sanitised in a page's text, and shown as text in TOML strings.
 
 mod footnotes;
 mod headings;
 mod html;
 mod renderer;
+mod sanitize;
 mod terms;
+
+use model::words::capitalize;
 
 use super::links::Linker;
 use super::plain_text::reject_values;
@@ -29,4 +32,16 @@ pub(super) fn render_inline_with_values(markdown: Snippet<'_>, linker: &mut Link
 /// Renders part of a TOML string.
 pub(super) fn render_tokens(tokens: &[Token<'_>], linker: &mut Linker<'_>) -> String {
     Renderer { linker, main_text: None }.render(tokens)
+}
+
+/// Renders the fields of YAML front matter that Cutset has no use for, which GitHub also shows above the text.
+pub(super) fn render_properties(properties: &[(String, String)]) -> String {
+    if properties.is_empty() {
+        return String::new();
+    }
+    let rows = properties.iter().map(|(name, value)| {
+        let name = capitalize(&name.replace('_', " "));
+        format!("<dt>{}</dt><dd>{}</dd>", html::escape_text(&name), html::escape_text(value))
+    });
+    format!("<dl class=\"properties\">{}</dl>\n", rows.collect::<String>())
 }

@@ -2,24 +2,28 @@
 
 use pulldown_cmark::{BlockQuoteKind, CodeBlockKind, Event, LinkType, Tag, TagEnd};
 
-use super::footnotes::{self, Footnotes};
+use super::footnotes::Footnotes;
 use super::headings::Heading;
-use super::html::{ESCAPED_BRACE, HtmlBuilder, escape_attribute, escape_text};
+use super::html::{ESCAPED_BRACE, HtmlBuilder, escape_attribute, escape_braces, escape_text};
 use super::terms;
 use crate::parse::control::is_control;
 use crate::parse::document::Footnote;
 use crate::parse::fenced::BlockKind;
-use crate::parse::markdown::{Token, is_comment, single_paragraph, strip_markup, take_content};
+use crate::parse::html_tag::HtmlTag;
+use crate::parse::markdown::{Token, is_comment, language_of, split_elements, strip_markup, take_content};
 use crate::problem::{Markup, ProblemKind};
 use crate::resolve::controls::{self, Control};
 use crate::resolve::figures::Figures;
-use crate::resolve::links::{Linker, is_external};
+use crate::resolve::links::{AnchorKind, Linker, is_external};
 use crate::snippet::Snippet;
 use crate::types::Page;
 
+/// Lets a wide table scroll, also by keyboard.
+const TABLE_WRAPPER: &str = r#"<div class="table" tabindex="0">"#;
+
 pub(crate) struct Renderer<'r, 'a> {
     pub(crate) linker: &'r mut Linker<'a>,
-    /// `None` for a string in TOML, which can't have headings, footnotes, terms or controls.
+    /// `None` for a string in TOML, which can't have HTML, headings, footnotes, terms or controls.
     pub(crate) main_text: Option<MainText<'r, 'a>>,
 }
 
@@ -35,8 +39,13 @@ impl<'a> Renderer<'_, 'a> {
     /// Renders a top-level element, followed by the footnotes that it refers to.
     pub(crate) fn render_element(&mut self, tokens: &[Token<'_>]) -> String {
         let mut html = self.render(tokens);
-        footnotes::report_undefined(tokens);
-        for (number, footnote) in self.take_pending_footnotes() {
+        // The page's layout needs a single element, while HTML can be any mix of elements and text.
+        let has_block_tag =
+            tokens.iter().filter_map(|token| HtmlTag::from_event(&token.event)).any(|tag| tag.is_block());
+        if has_block_tag && matches!(tokens[0].event, Event::Start(Tag::HtmlBlock | Tag::Paragraph)) {
+            html = format!("<div class=\"html-block\">{html}</div>\n");
+        }
+        while let Some((number, footnote)) = self.next_footnote() {
             html += &self.render_footnote(number, footnote);
         }
         html
@@ -52,10 +61,14 @@ impl<'a> Renderer<'_, 'a> {
 
     fn render_token<'t>(&mut self, token: &'t Token<'t>, cursor: &mut Cursor<'t>) {
         let output = &mut cursor.output;
+        if let Some(id) = &token.anchor {
+            self.linker.add_anchor(Snippet::new(id, token.location), AnchorKind::Heading);
+            output.push_trusted(format!("<span id=\"{}\"></span>", escape_attribute(id)));
+        }
         match &token.event {
             Event::Start(tag) => self.render_start_tag(tag, token, cursor),
             Event::Text(text) if token.starts_with_escaped_brace() => {
-                output.push_raw(ESCAPED_BRACE);
+                output.push_trusted(ESCAPED_BRACE);
                 output.push_text(&text[1..]);
             }
             Event::Text(text) => {
@@ -66,11 +79,12 @@ impl<'a> Renderer<'_, 'a> {
                 output.push_text(&text[cursor.consumed_bytes..]);
                 cursor.consumed_bytes = 0;
             }
-            Event::Code(code) => {
-                output.push_raw("<code>");
-                output.push_code(code);
-                output.push_raw("</code>");
+            Event::Code(code) => output.push_trusted(render_inline_code(code)),
+            Event::TaskListMarker(is_done) => {
+                let (class, label) = if *is_done { ("task is-done", "Done") } else { ("task", "To do") };
+                output.push_trusted(format!(r#"<span class="{class}" role="img" aria-label="{label}"></span>"#));
             }
+            Event::InlineHtml(html) if self.main_text.is_some() => self.render_html_tag(html, token, cursor),
             Event::Html(html) | Event::InlineHtml(html) if is_comment(html) => {}
             Event::Html(html) | Event::InlineHtml(html) => {
                 token.location.warn(ProblemKind::LiteralMarkup(Markup::Html));
@@ -78,14 +92,13 @@ impl<'a> Renderer<'_, 'a> {
             }
             Event::FootnoteReference(label) => {
                 if let Some(main_text) = &mut self.main_text {
-                    output.push_raw(main_text.footnotes.render_reference(label, token.location));
+                    output.push_trusted(main_text.footnotes.render_reference(label));
                 }
             }
-            Event::End(TagEnd::HtmlBlock) => output.push_event(Event::End(TagEnd::Paragraph)),
-            Event::End(TagEnd::BlockQuote(Some(_))) => output.push_raw("</aside>\n"),
+            Event::End(TagEnd::BlockQuote(Some(_))) => output.push_tag("</aside>\n"),
             Event::End(TagEnd::Table) => {
                 output.push_event(token.event.clone());
-                output.push_raw("</div>\n");
+                output.push_tag("</div>\n");
             }
             event => output.push_event(event.clone()),
         }
@@ -96,11 +109,16 @@ impl<'a> Renderer<'_, 'a> {
         match tag {
             Tag::Emphasis if is_node_name(cursor.rest) => {
                 let name = strip_markup(cursor.take_content());
-                cursor.output.push_raw(format!(r#"<span class="nd">{name}</span>"#));
+                cursor.output.push_trusted(format!(r#"<span class="nd">{name}</span>"#));
             }
             Tag::Heading { level, id, .. } => {
-                let heading = Heading { level: *level, id: id.as_deref(), content: cursor.take_content(), location };
-                cursor.output.push_raw(self.render_heading(&heading).unwrap_or_default());
+                let heading = Heading {
+                    level: *level,
+                    id: id.as_deref().unwrap_or_default(),
+                    content: cursor.take_content(),
+                    location,
+                };
+                cursor.output.push_trusted(self.render_heading(&heading).unwrap_or_default());
             }
             Tag::Link { link_type, dest_url, .. } => {
                 let content = cursor.take_content();
@@ -113,36 +131,44 @@ impl<'a> Renderer<'_, 'a> {
                 } else {
                     self.render_link(Snippet::new(dest_url, location), content)
                 };
-                cursor.output.push_raw(html);
+                cursor.output.push_trusted(html);
             }
             Tag::Image { .. } => location.error("lessons can't contain images", "show it in a lab, or describe it"),
             Tag::CodeBlock(kind) => {
-                if let CodeBlockKind::Fenced(name) = kind
-                    && name.parse::<BlockKind>().is_ok()
-                {
-                    location.error(format!("a {name} block can't be inside another block"), "move it out");
+                let info = if let CodeBlockKind::Fenced(info) = kind { info.as_ref() } else { "" };
+                if info.parse::<BlockKind>().is_ok() {
+                    location.error(format!("a {info} block can't be inside another block"), "move it out");
                 }
                 let code = strip_markup(cursor.take_content());
-                cursor.output.push_event(token.event.clone());
-                cursor.output.push_code(&code);
-                cursor.output.push_event(Event::End(TagEnd::CodeBlock));
+                cursor.output.push_trusted(render_code_block(language_of(info), &code));
             }
-            Tag::HtmlBlock if is_comment(token.remaining_source()) => {
-                cursor.take_content();
+            // A paragraph that holds only anchors would leave a gap.
+            Tag::Paragraph if cursor.peek_content().iter().all(Token::is_blank) => {
+                let anchors = self.render(cursor.take_content());
+                cursor.output.push_trusted(anchors);
             }
-            Tag::HtmlBlock => cursor.output.push_event(Event::Start(Tag::Paragraph)),
-            Tag::BlockQuote(Some(kind)) => cursor.output.push_raw(open_callout(*kind)),
+            Tag::BlockQuote(Some(kind)) => open_callout(*kind, &mut cursor.output),
             Tag::Table(_) => {
-                cursor.output.push_raw(r#"<div class="table" tabindex="0">"#);
+                cursor.output.push_tag(TABLE_WRAPPER);
                 cursor.output.push_event(token.event.clone());
             }
             _ => cursor.output.push_event(token.event.clone()),
         }
     }
 
+    fn render_html_tag(&mut self, html: &str, token: &Token<'_>, cursor: &mut Cursor<'_>) {
+        let Some(tag) = HtmlTag::parse(html) else { return };
+        match (tag.name.as_str(), tag.is_end) {
+            ("img", false) => token.location.advise("img", ""),
+            ("table", false) => cursor.output.push_untrusted_tag(&format!("{TABLE_WRAPPER}{html}")),
+            ("table", true) => cursor.output.push_untrusted_tag("</table></div>"),
+            _ => cursor.output.push_untrusted_tag(html),
+        }
+    }
+
     fn render_heading(&mut self, heading: &Heading<'_>) -> Option<String> {
         let content = self.render(heading.content);
-        heading.render(&content, self.linker, &mut self.main_text.as_mut()?.page.sections)
+        Some(heading.render(&content, self.linker, &mut self.main_text.as_mut()?.page.sections))
     }
 
     /// Renders an ordinary link. In a link to a lesson, the `#` of `lesson #` becomes that lesson's number.
@@ -186,15 +212,19 @@ impl<'a> Renderer<'_, 'a> {
     }
 
     fn render_footnote(&mut self, number: usize, footnote: &Footnote<'_>) -> String {
-        let text = self.render(single_paragraph(&footnote.tokens, footnote.location).unwrap_or_default());
-        if !self.take_pending_footnotes().is_empty() {
-            footnote.location.error("a note can't refer to another note", "merge the two");
-        }
-        format!("<aside class=\"note\" role=\"note\" id=\"note-{number}\"><span><b>{number}</b>{text}</span></aside>\n")
+        let content = match footnote.tokens.as_slice() {
+            [start, text @ .., _end]
+                if start.event == Event::Start(Tag::Paragraph) && split_elements(&footnote.tokens).count() == 1 =>
+            {
+                format!("<span><b>{number}</b>{}</span>", self.render(text))
+            }
+            blocks => format!("<div><b>{number}</b>{}</div>", self.render(blocks)),
+        };
+        format!("<aside class=\"note\" role=\"note\" id=\"note-{number}\">{content}</aside>\n")
     }
 
-    fn take_pending_footnotes(&mut self) -> Vec<(usize, &'a Footnote<'a>)> {
-        self.main_text.as_mut().map(|main_text| main_text.footnotes.take_pending()).unwrap_or_default()
+    fn next_footnote(&mut self) -> Option<(usize, &'a Footnote<'a>)> {
+        self.main_text.as_mut()?.footnotes.next_pending()
     }
 }
 
@@ -212,6 +242,11 @@ impl<'t> Cursor<'t> {
         take_content(&mut self.rest)
     }
 
+    fn peek_content(&self) -> &'t [Token<'t>] {
+        let mut rest = self.rest;
+        take_content(&mut rest)
+    }
+
     /// Wraps a term together with the punctuation after it. A browser may otherwise break the line after the button.
     fn attach_punctuation(&mut self, term: String) -> String {
         let punctuation = terms::punctuation_after_term(self.rest);
@@ -227,7 +262,19 @@ fn is_node_name(following: &[Token<'_>]) -> bool {
     matches!(name.as_bytes(), [b'A'..=b'Z' | b'c']) && end.event == Event::End(TagEnd::Emphasis)
 }
 
-fn open_callout(kind: BlockQuoteKind) -> String {
+fn render_inline_code(code: &str) -> String {
+    /// Code stays on one line up to this length, which fits in a nested list on a phone.
+    const UNBROKEN_LENGTH_MAX: usize = 24;
+    let class = if code.chars().count() > UNBROKEN_LENGTH_MAX { " class=\"is-long\"" } else { "" };
+    format!("<code{class}>{}</code>", escape_braces(&escape_text(code)))
+}
+
+fn render_code_block(language: &str, code: &str) -> String {
+    let class = if language.is_empty() { String::new() } else { format!(" class=\"language-{language}\"") };
+    format!("<pre><code{class}>{}</code></pre>\n", escape_braces(&escape_text(code)))
+}
+
+fn open_callout(kind: BlockQuoteKind, output: &mut HtmlBuilder<'_>) {
     let title = match kind {
         BlockQuoteKind::Note => "Note",
         BlockQuoteKind::Tip => "Tip",
@@ -235,5 +282,6 @@ fn open_callout(kind: BlockQuoteKind) -> String {
         BlockQuoteKind::Warning => "Warning",
         BlockQuoteKind::Caution => "Caution",
     };
-    format!("<aside class=\"callout is-{}\">\n<p class=\"callout-head\">{title}</p>\n", title.to_lowercase())
+    output.push_tag(format!("<aside class=\"callout is-{}\">\n", title.to_lowercase()));
+    output.push_trusted(format!("<p class=\"callout-head\">{title}</p>"));
 }

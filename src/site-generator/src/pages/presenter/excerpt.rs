@@ -24,7 +24,7 @@ pub(super) fn last_paragraph(html: &str) -> String {
     for token in html_tokenizer::tokens(paragraph) {
         let is_shown = end_tags.iter().all(Option::is_some);
         match token {
-            Token::StartTag(tag) if matches!(&tag.name[..], b"br" | b"input") => {}
+            Token::StartTag(tag) if !html_tokens::needs_end_tag(&tag) => {}
             Token::StartTag(tag) => {
                 let class = html_tokens::attribute(&tag, "class");
                 let (start_tag, end_tag) = match (&tag.name[..], class.as_deref()) {

@@ -1,7 +1,7 @@
 //! Checks the rendered pages for broken links, mismatched tags, and anything the content security policy would block.
 
 mod link_target;
-mod scan;
+pub(crate) mod scan;
 
 use std::collections::BTreeMap;
 use std::path::Path;

@@ -9,17 +9,17 @@ use crate::util::html_tokens::{self, ID_REFERENCE_ATTRIBUTES, decode};
 const LINK_ATTRIBUTES: [&str; 3] = ["href", "src", "action"];
 
 #[derive(Debug, Default)]
-pub(super) struct PageScan {
-    pub(super) ids: BTreeSet<String>,
+pub(crate) struct PageScan {
+    pub(crate) ids: BTreeSet<String>,
     /// Unresolved, exactly as they appear in the HTML.
-    pub(super) links: BTreeSet<String>,
-    pub(super) errors: Vec<String>,
+    pub(crate) links: BTreeSet<String>,
+    pub(crate) errors: Vec<String>,
     /// Ids that attributes such as `aria-labelledby` expect on this page.
     referenced_ids: BTreeSet<String>,
 }
 
 impl PageScan {
-    pub(super) fn new(html: &str) -> Self {
+    pub(crate) fn new(html: &str) -> Self {
         let mut scan = Self::default();
         scan.visit_document(html);
         for id in scan.referenced_ids.difference(&scan.ids) {

@@ -1,0 +1,8 @@
+//! Passes over a page's tokens that make it read as it does on GitHub. `document` runs them in order.
+
+pub(super) mod anchors;
+pub(super) mod containers;
+pub(super) mod headings;
+pub(super) mod raw_html;
+pub(super) mod text;
+pub(super) mod unsupported;

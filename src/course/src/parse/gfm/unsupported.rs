@@ -1,0 +1,81 @@
+//! Warns about syntax that GitHub or another tool would render, but that a lesson shows as it was typed.
+
+use pulldown_cmark::{CodeBlockKind, Event, Options, Tag};
+
+use super::text::is_code_after;
+use crate::parse::markdown::{Token, language_of, tokenize_with};
+use crate::snippet::Snippet;
+
+/// The languages of fenced blocks that other tools draw.
+const DRAWN_LANGUAGES: [&str; 8] = ["geojson", "graphviz", "math", "mermaid", "plantuml", "puml", "stl", "topojson"];
+/// The include directives of mdBook, MkDocs, Jekyll, VitePress and DocFX.
+const INCLUDES: [&str; 7] =
+    ["{{#include", "{{#rustdoc_include", "{{#playground", "--8<--", "{% include", "<<< @", "[!INCLUDE"];
+
+pub(crate) fn report(tokens: &[Token<'_>], source: Snippet<'_>) {
+    let mut is_in_code = false;
+    for token in tokens {
+        is_in_code = is_code_after(&token.event, is_in_code);
+        match &token.event {
+            Event::Start(Tag::CodeBlock(CodeBlockKind::Fenced(info))) => {
+                let language = language_of(info).to_lowercase();
+                if DRAWN_LANGUAGES.contains(&language.as_str()) {
+                    let help = "export it as SVG or PNG, and write ![description](picture.svg)";
+                    token.location.advise(format!("this `{language}` block is shown as code, not drawn"), help);
+                }
+            }
+            Event::Text(text) => {
+                for line in Snippet::new(text, token.location).lines() {
+                    if INCLUDES.iter().any(|directive| line.text.contains(directive)) {
+                        line.location.advise("this include is shown as text", "paste the file's content here");
+                    } else if !is_in_code {
+                        report_in_prose(line);
+                    }
+                }
+            }
+            _ => {}
+        }
+    }
+    report_formulas(source);
+}
+
+fn report_in_prose(Snippet { text, location }: Snippet<'_>) {
+    let starts_block = |marker: &&str| {
+        text.strip_prefix(marker)
+            .is_some_and(|rest| rest.trim_start_matches([' ', ':', '{']).starts_with(char::is_alphabetic))
+    };
+    if [":::", "!!! ", "??? ", "[!"].iter().any(starts_block) {
+        let help =
+            "start a quote with one of [!NOTE], [!TIP], [!IMPORTANT], [!WARNING] and [!CAUTION], on a line of its own";
+        location.advise("this callout is shown as text", help);
+    } else if ["[toc]", "[[toc]]", "[[_toc_]]", "{:toc}"].contains(&text.trim().to_lowercase().as_str()) {
+        location.advise("this table of contents is shown as text", "remove it: the page has its own");
+    } else if let Some(target) = between(text, "[[", "]]").filter(|target| target.contains(char::is_alphabetic)) {
+        let help = "write [words](file.md), or put it in backticks";
+        location.advise(format!("the wiki link `[[{target}]]` is shown as text"), help);
+    } else if between(text, "{%", "%}").or_else(|| between(text, "{:", "}")).is_some() {
+        location.advise("this template tag is shown as text", "remove it, or put it in backticks");
+    }
+    // The parser leaves a reference as text if its footnote is missing.
+    if let Some(label) = between(text, "[^", "]") {
+        location.advise(format!("there is no note `{label}`"), format!("add a line `[^{label}]: …`"));
+    }
+}
+
+fn between<'t>(text: &'t str, open: &str, close: &str) -> Option<&'t str> {
+    Some(text.split_once(open)?.1.split_once(close)?.0)
+}
+
+/// Parses the text again. In the main pass, the parser would take `$HOST:$PORT` for a formula and drop its dollar signs.
+fn report_formulas(source: Snippet<'_>) {
+    if !source.text.contains('$') {
+        return;
+    }
+    for token in tokenize_with(source, Options::ENABLE_MATH) {
+        let touches_word = source.text[..token.range.start].ends_with(char::is_alphanumeric)
+            || source.text[token.range.end..].starts_with(|c: char| c.is_alphanumeric() || "{(".contains(c));
+        if matches!(token.event, Event::InlineMath(_) | Event::DisplayMath(_)) && !touches_word {
+            token.location.advise("this formula is shown as text", "put it in backticks, or use a picture");
+        }
+    }
+}
