@@ -20,7 +20,8 @@ const POLL_INTERVAL: Duration = Duration::from_millis(25);
 /// The code has ten times as many files as the content, so it is polled less often.
 const POLLS_PER_CODE_POLL: u64 = 10;
 /// The crates that don't end up in a draft.
-const IGNORED_DIRS: [&str; 3] = ["src/tools/xtask", "src/tools/release-zip", "src/tools/bindgen"];
+const IGNORED_DIRS: [&str; 4] =
+    ["src/tools/xtask", "src/tools/licence-notices", "src/tools/release-zip", "src/tools/bindgen"];
 
 pub(super) struct Watcher {
     content: WatchedFiles,
@@ -135,48 +136,82 @@ impl Rebuild {
         }
     }
 
-    fn run(self, session: &mut Session<'_>) -> Result<()> {
-        let Session { project, site_dir, pages, status, .. } = session;
-        let started = Instant::now();
-        // The editor is optional, so a missing npm must not block other rebuilds.
-        if self == Self::EditorAndAll
-            && let Err(error) = editor::bundle(project)
-        {
-            eprintln!("Could not rebuild the editor: {error}");
-        }
+    fn steps(self) -> &'static [Step] {
+        use Step::*;
+        // Only the largest rebuild runs, and a lesson may have changed together with the code. So every rebuild writes
+        // the pages, which is cheap if no lesson changed.
         match self {
-            Self::Nothing => return Ok(()),
-            Self::Pages => {
-                pages.write()?;
+            Self::Nothing => &[],
+            Self::Pages => &[WritePages, Reload],
+            Self::App => &[BuildApp, Reload, WritePagesAndReloadIfChanged],
+            Self::Viz => &[BuildApp, Reload, BuildCutset, WritePagesAndReloadIfChanged],
+            Self::Protocol => &[BuildApp, Reload, BuildCutset, WritePagesAndReloadIfChanged, BuildFileReader],
+            Self::All => &[BuildAppAndCutset, WritePages, Reload, BuildFileReader],
+            Self::EditorAndAll => &[BundleEditor, BuildAppAndCutset, WritePages, Reload, BuildFileReader],
+        }
+    }
+
+    fn run(self, session: &mut Session<'_>) -> Result<()> {
+        let started = Instant::now();
+        for step in self.steps() {
+            step.run(session, started)?;
+        }
+        session.pages.wait_for_link_check()?;
+        milestone::report(milestone::ALL_UPDATED, started);
+        Ok(())
+    }
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+enum Step {
+    BundleEditor,
+    BuildApp,
+    BuildCutset,
+    BuildAppAndCutset,
+    BuildFileReader,
+    WritePages,
+    WritePagesAndReloadIfChanged,
+    /// Shows the author the change. Later steps bring the rest up to date.
+    Reload,
+}
+
+impl Step {
+    fn run(self, session: &mut Session<'_>, rebuild_started: Instant) -> Result<()> {
+        let Session { project, site_dir, pages, status, .. } = session;
+        match self {
+            Self::BundleEditor => {
+                // The editor is optional, so a missing npm must not block other rebuilds.
+                if let Err(error) = editor::bundle(project) {
+                    eprintln!("Could not rebuild the editor: {error}");
+                }
             }
-            Self::App | Self::Viz | Self::Protocol => rebuild_app(project, site_dir)?,
-            Self::All | Self::EditorAndAll => {
+            Self::BuildApp => rebuild_app(project, site_dir)?,
+            Self::BuildCutset => {
+                cutset::build_minimal(project)?;
+                pages.stop();
+            }
+            Self::BuildAppAndCutset => {
                 thread::scope(|scope| {
                     let app_job = scope.spawn(|| rebuild_app(project, site_dir));
                     cutset::build_minimal(project)?;
                     shell::join(app_job)
                 })?;
                 pages.stop();
+            }
+            Self::BuildFileReader => draft::publish_code(&draft::build_file_reader(project)?, site_dir)?,
+            Self::WritePages => {
                 pages.write()?;
             }
+            Self::WritePagesAndReloadIfChanged => {
+                if pages.write()? > 0 {
+                    status.reload_pages();
+                }
+            }
+            Self::Reload => {
+                status.reload_pages();
+                milestone::report(milestone::PAGE_UPDATED, rebuild_started);
+            }
         }
-        status.reload_pages();
-        milestone::report(milestone::PAGE_UPDATED, started);
-
-        // The author can already see the change. The remaining steps bring the posters and the file reader up to date.
-        if matches!(self, Self::Viz | Self::Protocol) {
-            cutset::build_minimal(project)?;
-            pages.stop();
-        }
-        // A lesson may have changed together with the code, so even `App` writes the pages. That is cheap if none did.
-        if matches!(self, Self::App | Self::Viz | Self::Protocol) && pages.write()? > 0 {
-            status.reload_pages();
-        }
-        if matches!(self, Self::Protocol | Self::All | Self::EditorAndAll) {
-            draft::publish_code(&draft::build_file_reader(project)?, site_dir)?;
-        }
-        pages.wait_for_link_check()?;
-        milestone::report(milestone::ALL_UPDATED, started);
         Ok(())
     }
 }
@@ -194,6 +229,38 @@ fn is_swap_or_backup_file(path: &Path) -> bool {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::files;
+
+    /// Saves the files between two polls, and returns the steps that the watcher takes until it has seen them all.
+    fn steps_after_saving(paths: &[&str], earlier_polls: u64) -> Vec<Step> {
+        let temp_dir = tempfile::tempdir().unwrap();
+        let project = Project { root: temp_dir.path().to_owned() };
+        let mut watcher = Watcher::new(&project);
+        for _ in 0..earlier_polls {
+            assert_eq!(watcher.poll(&project), None);
+        }
+        for path in paths {
+            files::write_if_changed(&project.path(path), b"edited").unwrap();
+        }
+        let changes = (0..POLLS_PER_CODE_POLL).filter_map(|_| watcher.poll(&project));
+        changes.flat_map(|path| Rebuild::for_path(&path).steps()).copied().collect()
+    }
+
+    #[test]
+    fn a_lesson_and_code_that_are_saved_together_both_reach_the_page() {
+        for code in ["src/ui/a.rs", "src/viz/a.rs", "src/protocols/a.rs", "src/sim/a.rs", "src/page/editor/a.js"] {
+            // The first poll sees both files, but the second sees only the lesson.
+            for earlier_polls in [0, 1] {
+                let steps = steps_after_saving(&["content/a.md", code], earlier_polls);
+                let reloads_after =
+                    |work| steps.iter().skip_while(|&&step| step != work).any(|&step| step == Step::Reload);
+                let shows_code = reloads_after(Step::BuildApp) || reloads_after(Step::BuildAppAndCutset);
+                let shows_lesson =
+                    reloads_after(Step::WritePages) || steps.contains(&Step::WritePagesAndReloadIfChanged);
+                assert!(shows_code && shows_lesson, "{code}: {steps:?}");
+            }
+        }
+    }
 
     #[test]
     fn a_change_rebuilds_only_what_it_affects() {
