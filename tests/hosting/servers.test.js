@@ -1,8 +1,9 @@
 // The settings for other web servers do what `cutset serve` does, and say the same about security.
 
 import assert from 'node:assert/strict';
+import { spawnSync } from 'node:child_process';
 import { readFileSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { dirname, join } from 'node:path';
 import { after, before, describe, test } from 'node:test';
 import { until } from '../browser/lib/browser.js';
 import { files, freePort, serveBinary, start, unpack } from './packaged.js';
@@ -25,14 +26,16 @@ describe('nginx', () => {
     const listening = change(ours('nginx.conf'), 'listen 80;', `listen 127.0.0.1:${port};`);
     const site = change(listening, 'root /var/www/cutset;', `root ${folder.path}/cutset;`);
     writeFileSync(join(folder.path, 'site.conf'), site);
+    const program = process.env.NGINX ?? '/usr/sbin/nginx';
+    const systemConfig = /--conf-path=(\S+)/.exec(spawnSync(program, ['-V'], { encoding: 'utf8' }).stderr)?.[1] ?? '/usr/local/nginx/conf/nginx.conf';
     // What a system's own nginx.conf does around the settings of a site, without the system's folders.
     const temporary = ['client_body', 'proxy', 'fastcgi', 'uwsgi', 'scgi'].map((kind) => `${kind}_temp_path ${folder.path}/${kind};`);
     writeFileSync(join(folder.path, 'nginx.conf'), `
       daemon off; master_process off; pid ${folder.path}/pid; error_log stderr notice; events {}
-      http { include /etc/nginx/mime.types; default_type application/octet-stream; access_log off; ${temporary.join(' ')} include ${folder.path}/site.conf; }`);
+      http { include ${dirname(systemConfig)}/mime.types; default_type application/octet-stream; access_log off; ${temporary.join(' ')} include ${folder.path}/site.conf; }`);
     const args = ['-p', folder.path, '-c', join(folder.path, 'nginx.conf'), '-e', 'stderr'];
     [nginx, binary] = await Promise.all([
-      start(process.env.NGINX ?? '/usr/sbin/nginx', args, (said) => /start worker|using the "/.test(said) && `http://127.0.0.1:${port}/`),
+      start(program, args, (said) => /start worker|using the "/.test(said) && `http://127.0.0.1:${port}/`),
       serveBinary(['--no-room']),   // with a room, the file of that name is not what answers
     ]);
     names = files(join(folder.path, 'cutset')).filter((file) => !/\.(br|gz)$/.test(file));

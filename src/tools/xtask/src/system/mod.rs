@@ -44,13 +44,10 @@ pub(crate) fn install_hint(programs: &[Program]) -> String {
         distro.manual_install_command(&packages_for(programs))
     } else if cfg!(windows) {
         "On Windows, run this in WSL: https://learn.microsoft.com/windows/wsl/install".to_owned()
-    } else if cfg!(target_os = "macos")
-        && let Some(command) = homebrew_command(programs)
-    {
-        command
+    } else if cfg!(target_os = "macos") {
+        macos_hint(programs)
     } else {
-        let executables: Vec<_> = programs.iter().map(|program| program.executables.join(" or ")).collect();
-        format!("add to the PATH: {}", executables.join(", "))
+        path_hint(programs)
     }
 }
 
@@ -70,20 +67,33 @@ fn describe_missing(programs: &[Program]) -> String {
     format!("missing: {}{snap_note}\n{}", names.join(", "), install_hint(programs))
 }
 
-/// Returns `None` unless Homebrew has all of the programs.
-fn homebrew_command(programs: &[Program]) -> Option<String> {
+fn path_hint(programs: &[Program]) -> String {
+    let executables: Vec<_> = programs.iter().map(|program| program.executables.join(" or ")).collect();
+    format!("add to the PATH: {}", executables.join(", "))
+}
+
+fn macos_hint(programs: &[Program]) -> String {
     let mut packages = Vec::new();
+    let mut lines = Vec::new();
     for program in programs {
-        packages.push(match program.executables[0] {
-            "firefox-esr" => "firefox",
-            "node" | "npm" => "node",
-            "python3" => "python",
-            name @ ("chromium" | "chromedriver" | "nginx") => name,
-            _ => return None,
-        });
+        match program.executables[0] {
+            "chromium" => packages.push("google-chrome"),
+            "firefox-esr" => packages.push("firefox"),
+            "nginx" => packages.push("nginx"),
+            "node" | "npm" => packages.push("node"),
+            "python3" => packages.push("python"),
+            // Homebrew has disabled this cask.
+            "chromedriver" => lines.push(
+                "npx @puppeteer/browsers install chromedriver@stable  # then set CHROMEDRIVER to its path".to_owned(),
+            ),
+            _ => lines.push(path_hint(&[*program])),
+        }
     }
     packages.dedup();
-    Some(format!("brew install {}", packages.join(" ")))
+    if !packages.is_empty() {
+        lines.insert(0, format!("brew install {}", packages.join(" ")));
+    }
+    lines.join("\n")
 }
 
 #[cfg(test)]
@@ -92,8 +102,9 @@ mod tests {
     use super::*;
 
     #[test]
-    fn homebrew_has_everything_the_tiers_need() {
-        let command = homebrew_command(&[QUICK_TIER, WEB_SERVERS, &[CHROMEDRIVER, FIREFOX]].concat());
-        assert_eq!(command.as_deref(), Some("brew install chromium node python nginx chromedriver firefox"));
+    fn macos_gets_everything_but_chromedriver_from_homebrew() {
+        let hint = macos_hint(&[QUICK_TIER, WEB_SERVERS, &[CHROMEDRIVER, FIREFOX]].concat());
+        assert!(hint.starts_with("brew install google-chrome node python nginx firefox\nnpx "), "{hint}");
+        assert!(macos_hint(&[CHROMEDRIVER]).starts_with("npx "));
     }
 }
