@@ -1,12 +1,11 @@
-// Whoever has only the program gets the course with it: installed from git, without the versions that are locked here, or
-// packaged with the course inside.
+// The program brings the course with it, whether it is packaged or installed from git as docs/hosting.md describes.
 //
 //   CUTSET_INSTALL_TARGET  where cargo compiles what it installs. The next run finds the dependencies there, but nothing of
 //                          another revision may be left
 
 import assert from 'node:assert/strict';
 import { execFileSync, spawnSync } from 'node:child_process';
-import { existsSync, mkdirSync, readdirSync, rmSync, symlinkSync } from 'node:fs';
+import { mkdirSync, readdirSync, rmSync, symlinkSync } from 'node:fs';
 import { homedir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
@@ -56,13 +55,13 @@ test('the program that cargo installs builds the course once, opens a lab from a
   const env = { ...process.env, CARGO_HOME: cargoHome(join(target, 'home')), XDG_CACHE_HOME: at('cache') };
   execFileSync('git', ['clone', '--quiet', '--bare', `file://${project}`, at('cutset')]);
   const revision = execFileSync('git', ['rev-parse', 'HEAD'], { cwd: at('cutset'), encoding: 'utf8' });
-  const install = ['install', '--debug', '--git', `file://${at('cutset')}`, '--root', at('root'), 'cutset'];
+  const install = ['install', '--debug', '--locked', '--git', `file://${at('cutset')}`, '--root', at('root'), 'cutset'];
   const installed = spawnSync('cargo', install, { cwd: folder.path, env: { ...env, CARGO_TARGET_DIR: target }, encoding: 'utf8' });
   assert.equal(installed.status, 0, installed.stderr);
   const program = at('root/bin/cutset');
   mkdirSync(at('elsewhere'));
   const options = { cwd: at('elsewhere'), env };
-  const serve = (...args) => start(program, ['serve', '--port', '0', ...args], (said) => /at (http:\S+)/.exec(said)?.[1], options);
+  const serve = (...args) => start(program, ['serve', '--port', '0', ...args], (said) => /Serving .* at (http:\S+)\n/.exec(said)?.[1], options);
 
   const without = spawnSync(program, ['serve', '--port', '0'], { ...options, encoding: 'utf8' });
   assert.equal(without.status, 1);
@@ -73,7 +72,9 @@ test('the program that cargo installs builds the course once, opens a lab from a
   const kept = readdirSync(at('cache/cutset')).filter((name) => !name.endsWith('.lock'));
   assert.equal(kept.length, 1, `only the course is kept: ${kept}`);
   assert.ok(revision.startsWith(kept[0].split('-').at(-1)), `${kept} is not of ${revision}`);
-  assert.ok(existsSync(at(`cache/cutset/${kept}/index.html`)));
+  const site = readdirSync(at(`cache/cutset/${kept}`));
+  assert.ok(site.includes('index.html') && site.includes('licences.txt'), site.join(' '));
+  assert.ok(site.some((name) => /^part-.*\.wasm$/.test(name)), `the code is not split: ${first.said()}`);
 
   const second = await serve();
   await openLab(second).finally(second.stop);

@@ -51,7 +51,7 @@ impl InstalledSite {
     pub(crate) fn not_built_error(&self) -> CliError {
         CliError(if self.source_dir.is_dir() {
             "There is no course to serve yet.\n\
-             `cutset serve --build` builds it once, in about ten minutes, and then serves it"
+             `cutset serve --build` builds it once, in about twenty minutes, and then serves it"
                 .to_owned()
         } else {
             format!(
@@ -154,7 +154,7 @@ fn require_build_tools(search_path: &OsStr) -> Result<(), CliError> {
 /// Runs `cargo xtask build`. Given a `program`, the build writes the pages with it instead of compiling a new `cutset`.
 fn run_xtask_build(project_dir: &Path, program: Option<&Path>) -> Result<(), CliError> {
     let mut cargo = Command::new("cargo");
-    cargo.args(["xtask", "build", "--fast"]).current_dir(project_dir);
+    cargo.args(["xtask", "build"]).current_dir(project_dir);
     if let Some(program) = program {
         cargo.arg("--cutset").arg(program);
         // Override the user's target directory, so that the artifacts are removed along with the copy.

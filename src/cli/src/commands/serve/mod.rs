@@ -22,7 +22,7 @@ const DEFAULT_PORT: u16 = 8080;
 pub(crate) struct Options {
     /// The folder of your course, or of a built site [default: the stock course]
     dir: Option<PathBuf>,
-    /// Build the stock course first if it isn't built yet, which takes about ten minutes
+    /// Build the stock course first if it isn't built yet, which takes about twenty minutes
     #[arg(long)]
     build: bool,
     /// The IP address to listen on; 0.0.0.0 serves the whole network

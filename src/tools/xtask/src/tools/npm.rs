@@ -20,8 +20,13 @@ pub(crate) const FAIL_FAST_ARGS: [&str; 3] =
 
 /// Returns Binaryen's package directory, if the pinned version is installed.
 pub(crate) fn find_binaryen(project: &Project) -> Option<PathBuf> {
-    let dir = project.tools_dir().join("node_modules").join(BINARYEN.package);
-    (dir.is_dir() && BINARYEN.is_installed(project)).then_some(dir)
+    find_package(project, BINARYEN)
+}
+
+/// Looks only in `.tools/`, because the site generator expects Binaryen and terser side by side.
+fn find_package(project: &Project, tool: PinnedTool) -> Option<PathBuf> {
+    let dir = project.tools_dir().join("node_modules").join(tool.package);
+    (dir.is_dir() && tool.is_installed(project)).then_some(dir)
 }
 
 /// Like [`find_binaryen`], but first installs Binaryen and terser if they are missing. Warns if that fails.
@@ -34,7 +39,9 @@ pub(crate) fn ensure_binaryen(project: &Project) -> Option<PathBuf> {
 }
 
 fn try_ensure_binaryen(project: &Project) -> Option<PathBuf> {
-    ensure_program(project, TERSER)?;
+    if find_package(project, TERSER).is_none() {
+        install(project, &format!("{}@{}", TERSER.package, TERSER.version)).ok()?;
+    }
     find_binaryen(project).or_else(|| {
         install(project, &format!("{}@{}.0.0", BINARYEN.package, BINARYEN.version)).ok()?;
         find_binaryen(project)
