@@ -25,10 +25,11 @@ const PROTOCOL: &str = "protocol-";
 const NAME_PROTOCOLS: [&str; 3] = ["registry", "labs", "bench"];
 
 /// Crates that nothing depends on, each with the last crate of `ORDER` that it may use.
-const LEAVES: [(&str, Option<&str>); 8] = [
+const LEAVES: [(&str, Option<&str>); 9] = [
     ("xtask", None),
     ("bindgen", None),
     ("workspace-hack", None),
+    ("licence-notices", None),
     ("release-zip", None),
     ("model-checking", Some(PROTOCOL)),
     ("bench", Some("course")),
@@ -43,7 +44,7 @@ const IN_THE_PAGE: [&str; 2] = ["viz", "ui"];
 const PURE: [&str; 5] = ["sim", "model", PROTOCOL, "registry", "check"];
 /// The libraries that they may use. `litemap` is a sorted list used as a map, with far less code than a B-tree.
 const PURE_MAY_USE: [&str; 4] = ["litemap", "postcard", "serde", "wasm_split_helpers"];
-const EXCEPTIONS: [(&str, &str); 5] = [
+const EXCEPTIONS: [(&str, &str); 6] = [
     // Built without floats and clocks, and `tests/wasm` shows that its runs are the same everywhere.
     ("protocol-scripts", "rhai"),
     // Neither decides a run: one hashes the keys of a cache, and the other suggests spellings in warnings.
@@ -51,6 +52,7 @@ const EXCEPTIONS: [(&str, &str); 5] = [
     ("protocol-scripts", "strsim"),
     // It has no code.
     ("sim", "workspace-hack"),
+    ("licence-notices", "workspace-hack"),
     // A benchmark opens a lab of the golden file.
     ("bench", "wasm-tests"),
 ];

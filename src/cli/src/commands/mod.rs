@@ -7,6 +7,7 @@ mod attack;
 mod check;
 mod claims;
 mod hunt;
+mod licences;
 #[cfg(feature = "finish")]
 mod own_course;
 mod poster;
@@ -42,6 +43,9 @@ pub(crate) enum Command {
     Claims(claims::Options),
     /// Print a lab's figure as HTML
     Poster(poster::Options),
+    /// Print the licences of Cutset and of everything it includes
+    #[command(alias = "licenses")]
+    Licences,
     /// Generate the site's pages (a step of `cargo xtask build` and `trunk build`)
     Prerender(prerender::Options),
 }
@@ -61,6 +65,7 @@ impl Command {
             Self::Check(options) => return Ok(check::run(options)),
             Self::Claims(options) => claims::run(options)?,
             Self::Poster(options) => poster::run(options)?,
+            Self::Licences => licences::run(),
             Self::Prerender(options) => prerender::run(options)?,
         }
         Ok(ExitCode::SUCCESS)

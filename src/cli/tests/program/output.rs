@@ -68,6 +68,18 @@ fn run_verifies_claims_only_with_the_flag() {
     assert_eq!((code, &json["claims"]["failed"][0]["line"]), (Some(1), &17.into()));
 }
 
+#[test]
+fn licences_prints_the_notices_under_both_spellings() {
+    for command in ["licences", "licenses"] {
+        let (code, stdout, _) = run(&[command]);
+        assert_eq!(code, Some(0));
+        assert!(stdout.starts_with("LICENCE NOTICES\n"));
+        for name in ["The Cutset authors", "leptos", "lol_html", "dlmalloc", "@codemirror/view", "Adobe", "glibc"] {
+            assert!(stdout.contains(name), "{name}");
+        }
+    }
+}
+
 /// The pipe closes before anything is written, as in `cutset … | head -0`.
 #[cfg(unix)]
 #[test]

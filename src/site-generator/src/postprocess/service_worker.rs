@@ -27,6 +27,8 @@ const UNREQUESTED_FOLDERS: [&str; 3] = ["social", "hosting", "embed"];
 
 /// The room's status always has to come from the server.
 const ROOM_STATUS: &str = "room";
+/// Few readers open the licence notices, and they are large.
+const LICENCE_NOTICES: &str = "licences.txt";
 /// The stem of the module that parses lab files dropped on the playground. It is not cached, because it would take up a
 /// fifth of the cache and few people use it.
 const LAB_FILE_PARSER: &str = "scenario_reader";
@@ -122,7 +124,7 @@ fn cached_url(relative_path: &Path) -> Option<String> {
 
 fn is_online_only(url: &str) -> bool {
     let Some((folder, file)) = url.split_once('/') else {
-        return url == ROOM_STATUS || UNREQUESTED_FILES.contains(&url);
+        return url == ROOM_STATUS || url == LICENCE_NOTICES || UNREQUESTED_FILES.contains(&url);
     };
     let is_for_frames = hashed_folder::has_stem(folder, bundles::EMBED.name);
     let is_lab_file_parser =
@@ -152,6 +154,7 @@ mod tests {
             "404.html",
             "app-0123456789abcdef.wasm",
             "fonts/serif.woff2",
+            "licences.txt",
             "robots.txt",
             "sitemap.xml",
             "social.png",
