@@ -1,7 +1,7 @@
 // A host with only the zip, or only the binary, has the whole course.
 
 import assert from 'node:assert/strict';
-import { execFileSync } from 'node:child_process';
+import { execFileSync, spawnSync } from 'node:child_process';
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { after, before, describe, test } from 'node:test';
@@ -78,11 +78,22 @@ describe('what a host is given', () => {
   test('has the digests that stand beside it', () => {
     execFileSync('sha256sum', ['--check', '--strict', 'SHA256SUMS'], { cwd: packaged });
     const sums = readFileSync(join(packaged, 'SHA256SUMS'), 'utf8');
-    assert.match(sums, /  cutset\n.*  cutset-site\.zip\n$/s);
+    assert.match(sums, /  cutset\n.*  cutset-site\.zip\n.*  licences\.txt\n$/s);
   });
 
   test('has a program that needs no library of the system', () => {
-    assert.match(execFileSync('ldd', [join(packaged, 'cutset')], { encoding: 'utf8' }), /^\s*statically linked\s*$/);
+    const { stdout, stderr } = spawnSync('ldd', [join(packaged, 'cutset')], { encoding: 'utf8' });
+    // The second wording is for a program that isn't position-independent, as on ARM.
+    assert.match(stdout + stderr, /^\s*(statically linked|not a dynamic executable)\s*$/);
+  });
+
+  test('has the same licence notices in the program, beside it, and in the site', (t) => {
+    const folder = unpack();
+    t.after(folder.remove);
+    const printed = execFileSync(join(packaged, 'cutset'), ['licences'], { encoding: 'utf8' });
+    for (const place of [packaged, join(folder.path, 'cutset')]) {
+      assert.ok(readFileSync(join(place, 'licences.txt'), 'utf8').trim() === printed.trim(), place);
+    }
   });
 
   test('has a guide, and the settings that it names', () => {

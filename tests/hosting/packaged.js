@@ -1,6 +1,6 @@
 // What `cargo xtask package` gives to a host, and the servers that hosts put it on.
 //
-//   CUTSET_PACKAGED  the folder with `cutset`, `cutset-site.zip` and `SHA256SUMS`
+//   CUTSET_PACKAGED  the folder with `cutset`, `cutset-site.zip`, `licences.txt` and `SHA256SUMS`
 
 import { execFileSync, spawn } from 'node:child_process';
 import { mkdtempSync, readdirSync, rmSync } from 'node:fs';

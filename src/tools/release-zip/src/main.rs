@@ -17,6 +17,7 @@ type Result<T> = std::result::Result<T, Box<dyn std::error::Error>>;
 const USAGE: &str = "\
 Usage:
   release-zip SITE OUT         Write OUT/cutset-site.zip, and checksums of everything in OUT
+  release-zip --checksums OUT  Write only the checksums
   release-zip --keep OLD SITE  Add an older site's frames to SITE";
 
 fn main() -> ExitCode {
@@ -32,6 +33,7 @@ fn main() -> ExitCode {
 fn run() -> Result<()> {
     let args: Vec<PathBuf> = env::args_os().skip(1).map(PathBuf::from).collect();
     match args.as_slice() {
+        [flag, out_dir] if flag.as_os_str() == "--checksums" => checksums::write(out_dir),
         [site_dir, out_dir] => {
             archive::write(site_dir, &out_dir.join("cutset-site.zip"))?;
             checksums::write(out_dir)

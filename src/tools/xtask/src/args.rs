@@ -2,9 +2,8 @@
 
 use lexopt::{Arg, Parser, ValueExt as _};
 
-use crate::site::release;
 use crate::test::Selection;
-use crate::{bench, package, serve, test};
+use crate::{bench, package, release, serve, site, test};
 
 pub(crate) const HELP: &str = "\
 Usage: cargo xtask <task> [options]
@@ -34,6 +33,14 @@ package  Write the site's zip, a `cutset` with the site embedded, and their chec
   --target TRIPLE    Cross-compile `cutset`, for example for aarch64-unknown-linux-gnu
   --keep OLD_SITE    Keep the embeddable frames of the site that is online now (a folder or its zip)
 
+release  Run one step of the release workflow, which collects its files in target/release-assets/
+  site TAG           Check the tag and the licence notices, build dist/, and zip it
+  program [--debug]  Package `cutset` for this machine with dist/ as it is, and smoke-test the archive
+  glibc-source       Download the source of the C library that the Linux program links
+  publish TAG        Write the checksums, and create the GitHub release with `gh`
+
+licences Regenerate public/licences.txt, after a dependency has changed
+
 bench    Run the benchmarks and report missed goals; takes over an hour (see docs/speed.md)
   --only NAME        Run one of: simulator, hunt, attack, visit (a first visit on a slow phone),
                      frames, edits, setup (a new machine)
@@ -46,9 +53,11 @@ doctor   Show which tools are installed, and how to get the missing ones
 pub(crate) enum Task {
     Serve(serve::Options),
     Test(test::Options),
-    Build(release::Options),
+    Build(site::release::Options),
     Package(package::Options),
     Bench(bench::Options),
+    Release(release::Step),
+    Licences,
     Doctor,
     TrunkPreBuild,
     TrunkPostBuild,
@@ -58,6 +67,7 @@ pub(crate) enum Task {
 pub(crate) fn parse(mut parser: Parser) -> Result<Task, lexopt::Error> {
     let mut task = match parser.next()? {
         None | Some(Arg::Short('h') | Arg::Long("help")) => return Ok(Task::Help),
+        Some(Arg::Value(name)) if name == "release" => parse_release_step(&mut parser)?,
         Some(Arg::Value(name)) => parse_task_name(&name.string()?)?,
         Some(other) => return Err(other.unexpected()),
     };
@@ -91,6 +101,8 @@ pub(crate) fn parse(mut parser: Parser) -> Result<Task, lexopt::Error> {
             (Task::Package(options), Arg::Long("target")) => options.target = Some(parser.value()?.string()?),
             (Task::Package(options), Arg::Long("keep")) => options.old_site = Some(parser.value()?.into()),
 
+            (Task::Release(release::Step::Program { debug }), Arg::Long("debug")) => *debug = true,
+
             (_, other) => return Err(other.unexpected()),
         }
     }
@@ -103,15 +115,28 @@ fn parse_task_name(name: &str) -> Result<Task, lexopt::Error> {
     Ok(match name {
         "serve" => Task::Serve(serve::Options::default()),
         "test" => Task::Test(test::Options::default()),
-        "build" => Task::Build(release::Options::default()),
+        "build" => Task::Build(site::release::Options::default()),
         "package" => Task::Package(package::Options::default()),
         "bench" => Task::Bench(bench::Options::default()),
+        "licences" | "licenses" => Task::Licences,
         "doctor" => Task::Doctor,
         "trunk-pre-build" => Task::TrunkPreBuild,
         "trunk-post-build" => Task::TrunkPostBuild,
         "help" => Task::Help,
         _ => return Err(format!("unknown task `{name}`").into()),
     })
+}
+
+fn parse_release_step(parser: &mut Parser) -> Result<Task, lexopt::Error> {
+    let mut next_word = |what| parser.value().map_err(|_| format!("`release` needs {what}"))?.string();
+    Ok(Task::Release(match next_word("a step")?.as_str() {
+        "site" => release::Step::Site { tag: next_word("a tag")? },
+        "program" => release::Step::Program { debug: false },
+        "glibc-source" => release::Step::GlibcSource,
+        "publish" => release::Step::Publish { tag: next_word("a tag")? },
+        "-h" | "--help" => return Ok(Task::Help),
+        name => return Err(format!("unknown step `{name}`").into()),
+    }))
 }
 
 fn reject_conflicting_flags(task: &Task) -> Result<(), &'static str> {
@@ -191,9 +216,22 @@ mod tests {
     }
 
     #[test]
+    fn the_release_workflow_runs_valid_commands() {
+        let workflow = include_str!("../../../../.github/workflows/release.yml");
+        let commands: Vec<_> = workflow.lines().filter_map(|line| line.split("run: cargo xtask ").nth(1)).collect();
+        assert_eq!(commands.len(), 4);
+        for command in commands {
+            assert!(matches!(parse_line(command), Ok(Task::Release(_))), "{command}");
+        }
+    }
+
+    #[test]
     fn invalid_arguments_are_rejected() {
         for line in [
             "sevre",
+            "release",
+            "release publish",
+            "release site v1 --debug",
             "serve --prot 9",
             "build --watch",
             "serve --port many",

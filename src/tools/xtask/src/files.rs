@@ -52,6 +52,12 @@ pub(crate) fn remove_dir_if_exists(dir: &Path) -> Result<()> {
     if dir.exists() { fs::remove_dir_all(dir).map_err(Error::io(dir)) } else { Ok(()) }
 }
 
+/// Creates a directory, or empties it if it exists.
+pub(crate) fn create_empty_dir(dir: &Path) -> Result<()> {
+    remove_dir_if_exists(dir)?;
+    fs::create_dir_all(dir).map_err(Error::io(dir))
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;

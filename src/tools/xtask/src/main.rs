@@ -1,4 +1,4 @@
-//! The project's tasks: `cargo xtask serve | test | build | package | bench | doctor`.
+//! The project's tasks: `cargo xtask serve | test | build | package | release | licences | bench | doctor`.
 //!
 //! This crate must compile in seconds on a fresh machine, so its only dependency is an argument parser. It never links
 //! another crate of the workspace; it runs them as programs.
@@ -9,8 +9,10 @@ mod browser;
 mod doctor;
 mod error;
 mod files;
+mod licences;
 mod package;
 mod project;
+mod release;
 mod serve;
 mod shell;
 mod site;
@@ -43,6 +45,8 @@ fn run() -> Result<ExitCode> {
         Task::Serve(options) => serve::run(&project, &options)?,
         Task::Build(options) => site::release::build(&project, &options)?,
         Task::Package(options) => package::run(&project, &options)?,
+        Task::Release(step) => release::run(&project, &step)?,
+        Task::Licences => licences::update(&project)?,
         Task::Doctor => doctor::run(&project)?,
         Task::TrunkPreBuild => site::trunk_hooks::pre_build(&project)?,
         Task::TrunkPostBuild => site::trunk_hooks::post_build(&project)?,

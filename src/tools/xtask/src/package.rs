@@ -1,5 +1,5 @@
 //! `cargo xtask package`: the files that hosts download. These are the site as a zip, a `cutset` with the site
-//! embedded, and their checksums.
+//! embedded, the licence notices, and their checksums.
 
 use std::path::{Path, PathBuf};
 use std::process::Command;
@@ -10,7 +10,7 @@ use crate::project::{Priority, Project};
 use crate::site::release;
 use crate::snapshot::Snapshot;
 use crate::tools::rustup;
-use crate::{files, shell};
+use crate::{files, licences, shell};
 
 const PROFILE: &str = "dist";
 
@@ -63,30 +63,42 @@ pub(crate) fn run(project: &Project, options: &Options) -> Result<()> {
 /// Builds the `cutset` that hosts get, for this machine, and returns its path.
 pub(crate) fn build_binary(project: &Project) -> Result<PathBuf> {
     release::build(project, &release::Options::default())?;
+    Ok(compile_optimised(project)?.join("cutset"))
+}
+
+/// Compiles `cutset` with `dist/` embedded as it is now, and returns the binary's directory.
+pub(crate) fn compile_optimised(project: &Project) -> Result<PathBuf> {
     shell::run(&mut embedded_build_command(project.cargo(), &["--profile", PROFILE]))?;
-    Ok(project.target_dir().join(PROFILE).join("cutset"))
+    Ok(project.target_dir().join(PROFILE))
+}
+
+/// Like [`compile_optimised`], but shares the tests' compiled crates, which saves minutes.
+pub(crate) fn compile_unoptimised(project: &Project) -> Result<PathBuf> {
+    let output_dir = project.target_dir().join("embedded");
+    shell::run_quietly(&mut embedded_build_command(project.cargo_with_output_dir(&output_dir), &[]))?;
+    Ok(output_dir.join("debug"))
 }
 
 /// Completes a cargo command to compile `cutset` with `dist/` embedded. The binary is statically linked, so it runs on
-/// any Linux distribution, and in an empty container.
-pub(crate) fn embedded_build_command(mut cargo: Command, extra_args: &[&str]) -> Command {
+/// any Linux distribution, and in an empty container. macOS ignores the flag.
+fn embedded_build_command(mut cargo: Command, extra_args: &[&str]) -> Command {
     cargo.args(["rustc", "--locked", "--package", "cutset", "--features", "embed"]).args(extra_args);
     cargo.args(["--", "-Ctarget-feature=+crt-static"]);
     cargo
 }
 
-/// Replaces the contents of `out_dir` with the binary, a zip of `dist/`, and their checksums.
+/// Replaces the contents of `out_dir` with the binary, the licence notices, a zip of `dist/`, and their checksums.
 pub(crate) fn assemble(project: &Project, binary_dir: &Path, out_dir: &Path) -> Result<()> {
-    files::remove_dir_if_exists(out_dir)?;
-    fs::create_dir_all(out_dir).map_err(Error::io(out_dir))?;
+    files::create_empty_dir(out_dir)?;
     let Some(name) = ["cutset", "cutset.exe"].into_iter().find(|name| binary_dir.join(name).is_file()) else {
         return Err(Error::new(format!("no cutset binary in {}", binary_dir.display())));
     };
     fs::copy(binary_dir.join(name), out_dir.join(name)).map_err(Error::io(out_dir))?;
+    fs::copy(licences::path(project), out_dir.join(licences::FILE_NAME)).map_err(Error::io(out_dir))?;
     shell::run_quietly(release_zip_command(project).arg(project.dist_dir()).arg(out_dir))
 }
 
-fn release_zip_command(project: &Project) -> Command {
+pub(crate) fn release_zip_command(project: &Project) -> Command {
     let mut cargo = project.cargo();
     cargo.args(["run", "--quiet", "--locked", "--package", "release-zip", "--"]);
     cargo

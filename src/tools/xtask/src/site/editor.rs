@@ -64,7 +64,7 @@ fn run_esbuild(project: &Project) -> Result<()> {
     shell::run_quietly(esbuild.current_dir(&build_dir))
 }
 
-fn build_dir(project: &Project) -> PathBuf {
+pub(crate) fn build_dir(project: &Project) -> PathBuf {
     project.tools_dir().join("editor")
 }
 

@@ -4,7 +4,7 @@ use std::path::PathBuf;
 use std::time::Duration;
 
 use super::sites::Site;
-use crate::error::Result;
+use crate::error::{Error, Result};
 use crate::project::{Priority, Project};
 use crate::shell::{run_captured, run_quietly};
 use crate::site::cutset;
@@ -12,6 +12,9 @@ use crate::system::programs;
 use crate::{browser, package, tools};
 
 pub(super) fn test_package(project: &Project) -> Result<String> {
+    if !cfg!(target_os = "linux") {
+        return Err(Error::new("the hosting tests need Linux"));
+    }
     run_tests(project, &["hosts", "servers", "load", "own-course"], Duration::from_mins(15))
 }
 
@@ -33,10 +36,8 @@ fn run_tests(project: &Project, names: &[&str], timeout_per_file: Duration) -> R
     browser::ensure_node_modules(project)?;
 
     // Package a debug binary, because an optimised one would take minutes to build.
-    let build_dir = project.target_dir().join("embedded");
     let package_dir = project.target_dir().join("packaged-for-tests");
-    run_quietly(&mut package::embedded_build_command(project.cargo_with_output_dir(&build_dir), &[]))?;
-    package::assemble(project, &build_dir.join("debug"), &package_dir)?;
+    package::assemble(project, &package::compile_unoptimised(project)?, &package_dir)?;
 
     run_captured(
         project

@@ -1,9 +1,14 @@
-//! Runs rustfmt and Clippy.
+//! Runs rustfmt, Clippy and actionlint, and checks the licence notices.
+
+use std::fs;
 
 use crate::error::Result;
 use crate::project::{Priority, Project};
 use crate::shell::{run_captured, run_quietly};
 use crate::site::draft;
+use crate::snapshot::Snapshot;
+use crate::tools::{ACTIONLINT, conda};
+use crate::{browser, licences};
 
 const DENY_WARNINGS: [&str; 4] = ["--keep-going", "--", "-D", "warnings"];
 
@@ -25,4 +30,25 @@ pub(super) fn run_clippy(project: &Project) -> Result<String> {
     // Clippy passes `--cfg` only to our crates. Changing their profile too makes cargo cache the two runs separately.
     split_app.env("CARGO_PROFILE_DRAFT_OVERFLOW_CHECKS", "false");
     run_captured(split_app.args(DENY_WARNINGS).args(["--cfg", "split"]))
+}
+
+pub(super) fn check_licences(project: &Project) -> Result<String> {
+    // This installs npm, which brings the editor's packages and their licences.
+    browser::set_up(project, &[])?;
+    licences::check(project)?;
+    Ok(String::new())
+}
+
+/// Lints our own workflows, and those that we give to hosts.
+pub(super) fn check_workflows(project: &Project) -> Result<String> {
+    if !ACTIONLINT.is_installed(project) && conda::find_manager(project).is_some() {
+        conda::install_pinned(project, ACTIONLINT)?;
+    }
+    let Some(actionlint) = project.find_program(ACTIONLINT.program) else {
+        println!("skipped, because neither actionlint nor conda is on the PATH");
+        return Ok(String::new());
+    };
+    let mut workflows = Snapshot::of_paths(&project.root, &[".github/workflows", "public/hosting"]);
+    workflows.retain(|path| fs::read_to_string(project.root.join(path)).is_ok_and(|text| text.contains("\njobs:")));
+    run_captured(project.command(actionlint).args(workflows.files()))
 }

@@ -1,6 +1,7 @@
 //! Installs a tool from conda-forge, if the machine already has a package manager for it.
 
 use std::fs;
+use std::path::PathBuf;
 use std::time::Duration;
 
 use super::{PinnedTool, RustTool};
@@ -24,11 +25,19 @@ const FAIL_FAST_ENV: [(&str, &str); 5] = [
 const TIMEOUT: Duration = Duration::from_secs(120);
 
 pub(super) fn install(project: &Project, tool: &RustTool) -> Result<()> {
-    let PinnedTool { package, program, version } = tool.pinned;
     if !tool.is_on_conda_forge {
         return Err(Error::new("no package is available"));
     }
-    let Some(manager) = MANAGERS.iter().find_map(|name| project.find_program(name)) else {
+    install_pinned(project, tool.pinned)
+}
+
+pub(crate) fn find_manager(project: &Project) -> Option<PathBuf> {
+    MANAGERS.iter().find_map(|name| project.find_program(name))
+}
+
+pub(crate) fn install_pinned(project: &Project, tool: PinnedTool) -> Result<()> {
+    let PinnedTool { package, program, version } = tool;
+    let Some(manager) = find_manager(project) else {
         return Err(Error::new(format!("none of {} is on the PATH", MANAGERS.join(", "))));
     };
     let conda_dir = project.tools_dir().join("conda");

@@ -3,7 +3,7 @@
 //! They go into the project's `.tools/` and nowhere else. A tool on the `PATH` is used if it has the pinned version.
 
 mod compile;
-mod conda;
+pub(crate) mod conda;
 mod download;
 pub(crate) mod npm;
 pub(crate) mod rustup;
@@ -51,6 +51,10 @@ pub(crate) const WASM_TEST_RUNNER: RustTool = RustTool {
     substitute: None,
     ..WASM_BINDGEN
 };
+
+/// Checks GitHub workflows.
+pub(crate) const ACTIONLINT: PinnedTool =
+    PinnedTool { package: "actionlint", program: "actionlint", version: "1.7.12" };
 
 #[derive(Clone, Copy)]
 pub(crate) struct PinnedTool {

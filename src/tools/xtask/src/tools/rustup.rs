@@ -1,6 +1,6 @@
 //! Adds optional parts of the Rust toolchain on demand.
 
-use std::path::Path;
+use std::path::{Path, PathBuf};
 
 use crate::error::{Error, Result};
 use crate::project::Project;
@@ -24,20 +24,21 @@ pub(crate) fn has_target(project: &Project, target: &str) -> bool {
 
 /// Installs the standard library's source if it is missing. Warns and returns `false` if that fails.
 pub(crate) fn ensure_std_source(project: &Project) -> bool {
-    if has_std_source(project) {
+    if find_std_source(project).is_some() {
         return true;
     }
     let _lock = project.lock("rustup");
     println!("Adding the standard library's source");
     let result = shell::run(project.command("rustup").args(["component", "add", "rust-src"]));
-    let is_installed = result.is_ok() && has_std_source(project);
+    let is_installed = result.is_ok() && find_std_source(project).is_some();
     if !is_installed {
         println!("Could not install the standard library's source with rustup, so the WASM will be larger");
     }
     is_installed
 }
 
-fn has_std_source(project: &Project) -> bool {
-    let sysroot = shell::read_first_line(project.command("rustc").args(["--print", "sysroot"]));
-    sysroot.is_some_and(|dir| Path::new(&dir).join("lib/rustlib/src/rust/library/std").is_dir())
+pub(crate) fn find_std_source(project: &Project) -> Option<PathBuf> {
+    let sysroot = shell::read_first_line(project.command("rustc").args(["--print", "sysroot"]))?;
+    let dir = Path::new(&sysroot).join("lib/rustlib/src/rust/library");
+    dir.join("std").is_dir().then_some(dir)
 }
