@@ -17,7 +17,7 @@ pub struct QueueingView {
     pub step: Span,
     /// The clients' requests a second, lately.
     pub offered: u32,
-    /// The percentage of the recently ended requests that were answered in time.
+    /// The percentage of recent requests that were answered in time; 0 while the whole first tier is stopped.
     pub percent_answered: Option<u32>,
     /// The number of requests that have failed or were answered late.
     pub failures: u32,

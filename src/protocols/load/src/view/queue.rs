@@ -68,9 +68,16 @@ impl Moment<'_> {
         self.meters.windows().iter_from(self.windows - self.recent).map(count).sum()
     }
 
-    /// Returns the share of recent requests that were answered in time.
+    fn is_first_tier_stopped(&self) -> bool {
+        self.load.config.tiers[0].nodes.iter().all(|&id| self.world.process(id).is_none() || self.world.is_paused(id))
+    }
+
+    /// Returns the share of recent requests that were answered in time, or 0 while no server can take a request.
     /// Overdue requests count as unanswered, so that an outage shows before its first timeout.
     fn percent_answered(&self) -> Option<u32> {
+        if self.is_first_tier_stopped() {
+            return Some(0);
+        }
         let answered = self.recent_sum(|it| it.answered_in_time);
         let ended = answered + self.recent_sum(|it| it.answered_late + it.refused_or_failed + it.timed_out);
         let recent = || self.meters.windows().iter_from(self.windows - self.recent);

@@ -185,6 +185,18 @@ fn a_stopped_server_is_not_said_to_answer() {
 }
 
 #[test]
+fn nothing_is_answered_from_the_moment_that_the_whole_first_tier_stops() {
+    for fault in [Action::Crash, Action::Pause] {
+        let state = system(1, &[3, 3], "n");
+        state.seek(ms(2_000));
+        for (node, expected) in [(0, 100), (1, 100), (2, 0)] {
+            assert!(state.apply_action(fault(ProcessId(node).into())));
+            assert_eq!(view_at(&state, 2_000).percent_answered, Some(expected), "after node {node}");
+        }
+    }
+}
+
+#[test]
 fn an_outage_shows_before_its_first_timeout() {
     for (tiers, failed_count, expected) in [(&[3][..], 3, 0..=0), (&[16, 3], 3, 0..=0), (&[4], 1, 50..=95)] {
         for fault in [Action::Crash, Action::Pause, Action::Isolate] {
