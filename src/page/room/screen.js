@@ -98,7 +98,12 @@ const look = async () => {
 };
 
 /** @param {boolean} on */
-const enlarge = on => document.dispatchEvent(new CustomEvent('projector', { detail: on }));
+const enlarge = on => {
+  // Another text size moves the headings, but the room is still in the same section.
+  const id = section();
+  document.dispatchEvent(new CustomEvent('projector', { detail: on }));
+  asked = { id, y: scrollY };
+};
 const unfill = () => {
   aside?.remove();
   document.dispatchEvent(new Event('unfill'));
@@ -176,13 +181,7 @@ const visit = id => {
 
 /** @param {import('./state.js').Order} order */
 const carryOut = async order => {
-  if (order.act === 'projector') {
-    // Another text size moves the headings, but the room is still in the same section.
-    const id = section();
-    enlarge(order.on);
-    asked = { id, y: scrollY };
-    return;
-  }
+  if (order.act === 'projector') return enlarge(order.on);
   if (order.act === 'reset') return reset();
   if (order.act === 'play') return all('[data-do="play"]', inSight() ?? make('div'))[0]?.click();
   if (order.act === 'scroll') {
