@@ -23,6 +23,17 @@ pub fn with_commas(number: u64) -> String {
     }
 }
 
+/// Spells out a number, with "no" for zero. It stays in digits if it is above `spelled_max` or above 28.
+pub fn spell_number(number: usize, spelled_max: usize) -> String {
+    const WORDS: &str = "no one two three four five six seven eight nine ten eleven twelve thirteen fourteen \
+        fifteen sixteen seventeen eighteen nineteen twenty twenty-one twenty-two twenty-three \
+        twenty-four twenty-five twenty-six twenty-seven twenty-eight";
+    match WORDS.split(' ').nth(number) {
+        Some(word) if number <= spelled_max => word.to_owned(),
+        _ => with_commas(number as u64),
+    }
+}
+
 /// A count with its noun: `1 vote`, `3 votes`.
 pub fn count_with_noun(number: u64, noun: &str) -> String {
     let s = if number == 1 { "" } else { "s" };

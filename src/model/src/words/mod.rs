@@ -32,7 +32,7 @@ pub use action::{describe_action, refusal_reason, refusal_sentence};
 pub use cause_link::describe_cause_link;
 pub use format::{
     capitalize, count_with_noun, describe_epoch, entry_range, epoch_ring_label, format_span_rounded, join_with_and,
-    pluralize, with_commas,
+    pluralize, spell_number, with_commas,
 };
 pub(crate) use format::{clock_off, drift, share, work};
 pub use names::Names;

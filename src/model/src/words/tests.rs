@@ -12,6 +12,12 @@ fn lists_and_counts_read_naturally() {
     assert_eq!([count_with_noun(1, "vote"), count_with_noun(3, "vote")], ["1 vote", "3 votes"]);
 }
 
+#[test]
+fn numbers_are_spelled_up_to_a_maximum() {
+    assert_eq!([0, 10, 11, 2_000].map(|number| spell_number(number, 10)), ["no", "ten", "11", "2,000"]);
+    assert_eq!([15, 28, 29].map(|number| spell_number(number, 99)), ["fifteen", "twenty-eight", "29"]);
+}
+
 fn names() -> Names {
     Names::new(["A", "B", "C", "c1"].map(str::to_owned).to_vec())
 }

@@ -2,6 +2,9 @@
 
 use std::time::Duration;
 
+/// The largest number that a page writes as a word.
+pub(crate) const SPELLED_MAX: usize = 28;
+
 /// Formats the number of a part. The largest symbol is X.
 pub(crate) fn roman_numeral(number: usize) -> String {
     let mut rest = number;
@@ -13,14 +16,6 @@ pub(crate) fn roman_numeral(number: usize) -> String {
         }
     }
     text
-}
-
-/// Spells out a number up to 28, with "no" for zero. Larger numbers stay digits.
-pub(crate) fn number_word(number: usize) -> String {
-    const WORDS: &str = "no one two three four five six seven eight nine ten eleven twelve thirteen fourteen \
-        fifteen sixteen seventeen eighteen nineteen twenty twenty-one twenty-two twenty-three \
-        twenty-four twenty-five twenty-six twenty-seven twenty-eight";
-    WORDS.split(' ').nth(number).map_or_else(|| number.to_string(), str::to_owned)
 }
 
 /// Returns "40 min", "3 h" or "4 h 06 min".

@@ -7,8 +7,7 @@ use model::chunks::AnyConfig as _;
 use model::dials;
 use model::op::OpKind;
 use model::settings::{Dial, FieldRef, Setting, Table, entries};
-use model::words::capitalize;
-use model::words::with_commas;
+use model::words::{capitalize, spell_number};
 use registry::Scenario;
 use sim::{Action, Latency, ProcessId, Span};
 
@@ -17,6 +16,8 @@ use super::resize::with_node_count;
 use crate::forms::setting::value_text;
 use crate::stage::layout::DETAILED_NODES_MAX;
 
+/// The largest number that the playground writes as a word.
+pub const SPELLED_MAX: usize = 10;
 /// The most settings that are named. Any others are counted.
 const NAMED_MAX: usize = 3;
 /// The maximum total length of the named settings, to keep the sentence readable.
@@ -348,18 +349,11 @@ pub fn describe_rate(every: Option<Span>) -> String {
         times if times == 0 || 1_000_000 / times != us => format!("every {}", Span(us)).replace("000 ms", " s"),
         1 => "once a second".to_owned(),
         2 => "twice a second".to_owned(),
-        times => spell_number(times) + " times a second",
+        times => spell_number(times as usize, SPELLED_MAX) + " times a second",
     }
-}
-
-/// Spells a number up to ten.
-pub fn spell_number(number: u64) -> String {
-    const NUMBER_WORDS: [&str; 11] =
-        ["no", "one", "two", "three", "four", "five", "six", "seven", "eight", "nine", "ten"];
-    NUMBER_WORDS.get(number as usize).map_or_else(|| with_commas(number), |word| (*word).to_owned())
 }
 
 /// `one node`, `five nodes`, `25 nodes`.
 pub fn spell_count_with_noun(count: usize, noun: &str) -> String {
-    [&*spell_number(count as u64), " ", noun, if count == 1 { "" } else { "s" }].concat()
+    [&*spell_number(count, SPELLED_MAX), " ", noun, if count == 1 { "" } else { "s" }].concat()
 }

@@ -3,8 +3,7 @@
 use maud::{Markup, PreEscaped, Render, html};
 use model::View;
 use model::view::{MessageShape, NodeView, Role, Status, StreamView};
-use model::words::pluralize;
-use model::words::{epoch_ring_label, join_with_and};
+use model::words::{capitalize, epoch_ring_label, join_with_and, pluralize, spell_number};
 use sim::{Initiator, ProcessId};
 
 use crate::dom::number::whole_ms;
@@ -56,12 +55,6 @@ fn log_summary_text(node: &NodeView) -> String {
     }
 }
 
-/// Spells out a small number to start a sentence.
-fn spelled_number(n: usize) -> String {
-    const NUMBER_WORDS: [&str; 10] = ["No", "One", "Two", "Three", "Four", "Five", "Six", "Seven", "Eight", "Nine"];
-    NUMBER_WORDS.get(n).map_or_else(|| n.to_string(), |w| (*w).to_owned())
-}
-
 fn visible_servers(view: &View) -> Vec<ProcessId> {
     view.nodes.iter().filter(|n| !n.hidden).map(|n| n.id).collect()
 }
@@ -101,7 +94,8 @@ pub(crate) fn leaders_text(view: &View) -> String {
         many => {
             let each: Vec<String> =
                 many.iter().map(|n| format!("{} in {} {}", n.name, view.epoch_word, n.epoch)).collect();
-            format!("{} nodes believe that they lead: {}.", spelled_number(many.len()), join_with_and(&each))
+            let count = capitalize(&spell_number(many.len(), 9));
+            format!("{count} nodes believe that they lead: {}.", join_with_and(&each))
         }
     }
 }

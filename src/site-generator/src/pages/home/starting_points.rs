@@ -3,11 +3,11 @@
 use course::routes::{Route, Stop, Symptom, Target};
 use course::{Course, Part};
 use maud::{Markup, html};
-use model::words::{capitalize, count_with_noun};
+use model::words::{capitalize, count_with_noun, spell_number};
 
 use super::route_chart;
 use crate::components::context::Context;
-use crate::components::format::{format_minutes, number_word, roman_numeral};
+use crate::components::format::{SPELLED_MAX, format_minutes, roman_numeral};
 use crate::components::route_links;
 use crate::components::text::inline_markup;
 
@@ -60,7 +60,7 @@ pub(super) fn routes(context: &Context) -> Markup {
     html! {
         @if !routes.is_empty() {
             section.home-section id="ways-in" aria-labelledby="ways-in-title" {
-                h2 id="ways-in-title" { (capitalize(&number_word(routes.len() + 1))) " ways in" }
+                h2 id="ways-in-title" { (capitalize(&spell_number(routes.len() + 1, SPELLED_MAX))) " ways in" }
                 div.ways-in { @for route in routes { (route_card(context, route)) } (whole_course_card(context)) }
             }
         }
@@ -100,7 +100,11 @@ fn default_blurb(route: &Route) -> String {
     let stop_count = route.stops.len();
     let noun = if route.stops.iter().all(|stop| stop.target.section.is_none()) { "lesson" } else { "stop" };
     let time = route.minutes().map(|minutes| format!(", {}", format_minutes(minutes))).unwrap_or_default();
-    format!("{} {noun}{}{time}.", capitalize(&number_word(stop_count)), if stop_count == 1 { "" } else { "s" })
+    format!(
+        "{} {noun}{}{time}.",
+        capitalize(&spell_number(stop_count, SPELLED_MAX)),
+        if stop_count == 1 { "" } else { "s" }
+    )
 }
 
 fn whole_course_card(context: &Context) -> Markup {
@@ -169,7 +173,7 @@ pub(super) fn symptoms(context: &Context) -> Markup {
                 ul.symptoms { (items(first)) }
                 @if !rest.is_empty() {
                     (disclosure("more-symptoms", &html! {
-                        (capitalize(&number_word(rest.len()))) " more symptom" @if rest.len() > 1 { "s" }
+                        (capitalize(&spell_number(rest.len(), SPELLED_MAX))) " more symptom" @if rest.len() > 1 { "s" }
                     }))
                     ul.symptoms id="more-symptoms" { (items(rest)) }
                 }

@@ -76,10 +76,10 @@ mod tests {
     use course::Course;
     use labs::toml_writer::{LabHeader, to_lab_toml};
     use model::dials::warnings;
+    use model::words::spell_number;
     use registry::{ProtocolConfig, Scenario};
 
     use super::*;
-    use crate::components::format::number_word;
     use crate::util::parallel;
 
     /// The playground finds a run's protocol by its index in this list.
@@ -103,7 +103,7 @@ mod tests {
 
     fn leading_number(sentence: &str) -> usize {
         let word = sentence.split(' ').next().unwrap().to_lowercase();
-        word.parse().ok().or_else(|| (0..=10).find(|number| number_word(*number) == word)).unwrap_or(0)
+        word.parse().ok().or_else(|| (0..=10).find(|number| spell_number(*number, 10) == word)).unwrap_or(0)
     }
 
     fn trace_hash_at(scenario: &Scenario, time: sim::Time) -> u64 {

@@ -4,12 +4,13 @@ mod rewrite;
 
 use course::{Lesson, Part};
 use maud::{Markup, PreEscaped, html};
+use model::words::spell_number;
 
 use super::{glossary, lesson};
 use crate::blocks;
 use crate::components::context::Context;
 use crate::components::document::{self, PageMeta};
-use crate::components::format::{number_word, roman_numeral};
+use crate::components::format::{SPELLED_MAX, roman_numeral};
 use crate::components::{navigation, print_options};
 use crate::error::Error;
 use crate::paths;
@@ -44,7 +45,8 @@ pub(super) fn render(context: &Context) -> Result<String, Error> {
                         ul.meta {
                             li { "The whole course on one page" }
                             li {
-                                (number_word(chapters.len())) @if chapters.len() == 1 { " lesson" } @else { " lessons" }
+                                (spell_number(chapters.len(), SPELLED_MAX))
+                                @if chapters.len() == 1 { " lesson" } @else { " lessons" }
                             }
                         }
                     }

@@ -3,10 +3,10 @@
 use labs::file_reader_report::{Bar, CheckedHistory, EncodedExercise, FileReport, LevelVerdict, Role, Verdict};
 use leptos::html::Div;
 use leptos::prelude::*;
-use model::words::capitalize;
+use model::words::{capitalize, spell_number};
 use viz::dom::page::{clone_template, find, focus_without_scrolling};
 use viz::panels::history::file_picture::{client_number, draw_file_history, truncate_with_ellipsis};
-use viz::playground::sentence::spell_number;
+use viz::playground::sentence::SPELLED_MAX;
 use wasm_bindgen::JsCast;
 use wasm_bindgen::closure::Closure;
 use web_sys::{Element, Event, EventInit, ResizeObserver};
@@ -103,7 +103,8 @@ pub(super) fn CheckedHistoryView(
         exercise,
         ..
     } = checked.clone();
-    let (drawn, count) = (bars.iter().filter(|bar| bar.role == Role::Core).count(), spell_number(core_size as u64));
+    let drawn = bars.iter().filter(|bar| bar.role == Role::Core).count();
+    let count = spell_number(core_size, SPELLED_MAX);
     let enlarged = match core_size {
         0 => "the first ones".to_owned(),
         1 => "the one that nothing explains".to_owned(),
