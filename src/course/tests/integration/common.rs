@@ -19,6 +19,39 @@ pub(crate) static COURSE: LazyLock<Course> = LazyLock::new(|| {
 /// A minimal valid home page.
 pub(crate) const HOME: &str = "+++\ntitle = \"T\"\ndeck = \"D\"\n+++\n\nWelcome.\n";
 
+/// The keys of a valid lab's scenario. It is a macro because `concat!` takes no constants.
+macro_rules! raft_scenario {
+    () => {
+        r#"protocol = "raft"
+nodes = ["A", "B", "C"]
+clients = 1
+seed = 7
+until = "20s"
+poster = "2s"
+"#
+    };
+}
+pub(crate) use raft_scenario;
+
+/// A challenge for that scenario, with its solution.
+macro_rules! two_leaders_challenge {
+    () => {
+        r#"[challenge]
+goal = "Do it."
+fault_budget = 1
+
+[[challenge.goals]]
+text = "Two leaders"
+reach = { leaders_at_once = { count = 2, for = "5s" } }
+
+[[challenge.solution]]
+time = "3s"
+do = { isolate = "leader" }
+"#
+    };
+}
+pub(crate) use two_leaders_challenge;
+
 /// Reads a course of these files, given by name and content. Errors come one per line, with relative paths.
 pub(crate) fn read(files: &[(&str, &str)]) -> Result<Course, String> {
     read_with(&Stock::default(), files)

@@ -17,7 +17,8 @@ not = ["fail-over"]
 "#;
 
 /// A valid lesson 2. `check_quorum` prevents its challenge, because an isolated leader then steps down.
-const LESSON: &str = r#"+++
+const LESSON: &str = concat!(
+    r#"+++
 number = 2
 title = "Two"
 deck = "D"
@@ -45,25 +46,11 @@ title = "A lab"
 point = "One leads."
 caption = "Three nodes."
 leaves_out = "Everything but *messages*."
-protocol = "raft"
-nodes = ["A", "B", "C"]
-clients = 1
-seed = 7
-until = "20s"
-poster = "2s"
-
-[challenge]
-goal = "Do it."
-fault_budget = 1
-
-[[challenge.goals]]
-text = "Two leaders"
-reach = { leaders_at_once = { count = 2, for = "5s" } }
-
-[[challenge.solution]]
-time = "3s"
-do = { isolate = "leader" }
-
+"#,
+    common::raft_scenario!(),
+    "\n",
+    common::two_leaders_challenge!(),
+    r#"
 [challenge.prevented]
 faults = 4
 seeds = 6
@@ -86,7 +73,8 @@ question = "What is *it*?"
 answer = "This."
 from = "one"
 ```
-"#;
+"#
+);
 
 fn read(lesson: &str, glossary: &str) -> Result<Course, String> {
     let manifest = manifest();

@@ -10,7 +10,8 @@ fn manifest() -> String {
 }
 
 /// A valid lesson. Its lab begins on line 18.
-const LESSON: &str = r#"+++
+const LESSON: &str = concat!(
+    r#"+++
 number = 1
 title = "Electing"
 deck = "D"
@@ -31,13 +32,9 @@ Some prose.
 id = "first"
 title = "A lab"
 caption = "Five nodes."
-protocol = "raft"
-nodes = ["A", "B", "C"]
-clients = 1
-seed = 7
-until = "20s"
-poster = "2s"
-
+"#,
+    common::raft_scenario!(),
+    r#"
 [network]
 latency = "10ms..20ms"
 
@@ -49,19 +46,10 @@ do = { cut = ["A", "B"] }
 at = "2s"
 that = { leader_in = ["A", "B"] }
 
-[challenge]
-goal = "Do it."
-fault_budget = 1
-
-[[challenge.goals]]
-text = "Two leaders"
-reach = { leaders_at_once = { count = 2, for = "5s" } }
-
-[[challenge.solution]]
-time = "3s"
-do = { isolate = "leader" }
-```
-"#;
+"#,
+    common::two_leaders_challenge!(),
+    "```\n"
+);
 
 /// Reads a course with one written lesson.
 fn read(manifest: &str, lesson: &str) -> Result<Course, String> {
