@@ -87,8 +87,11 @@ impl HistoryFile<'_> {
         let check_levels =
             |levels| check::history::check_history(&history, levels, options).map_err(|error| self.format_error(error));
         let mut report = check_levels(&[Level::Linearizable])?;
-        notes.extend(initial::suggest_initial_value(&history, &report));
         let mut checked = summary::summarize_operations(&history, &report, notes);
+        if let Some(suggestion) = initial::suggest_initial_value(&history, &report) {
+            checked.notes.push(suggestion.note);
+            checked.suggested_initial_value = Some(suggestion.argument);
+        }
         if report.verdict(Level::Linearizable) == Some(&Verdict::Holds) {
             // Linearizability implies all the weaker levels.
             report.verdicts = Level::ALL.map(|level| (level, Verdict::Holds)).into();

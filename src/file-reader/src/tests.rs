@@ -136,6 +136,16 @@ fn only_a_simple_self_contained_violation_becomes_an_exercise() {
 }
 
 #[test]
+fn a_suggested_initial_value_can_be_entered_as_it_is() {
+    for value in ["0", r#""a b""#, r#""x='y'""#] {
+        let history = format!("0 invoke read nil\n0 ok read {value}\n");
+        assert_eq!(check_history(&history, CheckOptions::default()).suggested_initial_value.as_deref(), Some(value));
+        let checked = check_history(&history, CheckOptions { initial: value, ..CheckOptions::default() });
+        assert_eq!((checked.levels[0].verdict, checked.suggested_initial_value), (Verdict::Holds, None));
+    }
+}
+
+#[test]
 fn a_long_history_reports_progress_and_has_a_small_summary() {
     let text: String = (0..20_000).map(|n| format!("{0} invoke write {n}\n{0} ok write {n}\n", n % 50)).collect();
     let reports = all_reports("h", text, CheckOptions::default());

@@ -119,8 +119,17 @@ fn alternate_spelling(key: &Datum) -> Option<Datum> {
     }
 }
 
+/// An `--initial` argument that is worth trying.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct SuggestedInitialValue {
+    /// `VALUE` or `KEY=VALUE`, without quotes for a shell.
+    pub argument: String,
+    /// The sentences that suggest it.
+    pub note: String,
+}
+
 /// Suggests `--initial` if the history fails and a key's first reads agree on a value that had not been written yet.
-pub fn suggest_initial_value(history: &History, report: &Report) -> Option<String> {
+pub fn suggest_initial_value(history: &History, report: &Report) -> Option<SuggestedInitialValue> {
     let failing_key = report.verdicts.iter().find_map(|(_, verdict)| match verdict {
         Verdict::Fails(witness) => Some(witness.key),
         _ => None,
@@ -135,15 +144,17 @@ pub fn suggest_initial_value(history: &History, report: &Report) -> Option<Strin
         failing_key.is_none_or(|failing| failing == key) && value != history.initial_value(key)
     };
     let &(key, value) = inferred.iter().find(is_missing)?;
-    let argument = to_shell_argument(history.value(value));
     let is_same_for_all_keys = inferred.iter().all(|&(_, other)| other == value);
-    let option =
-        if is_same_for_all_keys { argument } else { format!("{}={argument}", to_shell_argument(history.key(key))) };
-    Some(format!(
-        "The first reads returned {}, which had not been written yet. \
-         If that was the initial value, pass `--initial {option}`.",
-        history.value(value)
-    ))
+    let (key, value) = (history.key(key), history.value(value));
+    let format_with = |format: fn(&Datum) -> String| {
+        if is_same_for_all_keys { format(value) } else { format!("{}={}", format(key), format(value)) }
+    };
+    let note = format!(
+        "The first reads returned {value}, which had not been written yet. \
+         If that was the initial value, pass `--initial {}`.",
+        format_with(to_shell_argument)
+    );
+    Some(SuggestedInitialValue { argument: format_with(to_argument), note })
 }
 
 /// Returns the value on which a key's first reads agree.
@@ -192,8 +203,16 @@ fn infer_initial_value(history: &History, key: Key, ops: &[u32]) -> Option<Value
     (!has_failed_writer && values.all(|other| other == value)).then_some(value)
 }
 
-/// Formats a value for a command line, with quotes if it needs them.
+fn to_argument(datum: &Datum) -> String {
+    to_plain_word(datum).unwrap_or_else(|| datum.to_string())
+}
+
 fn to_shell_argument(datum: &Datum) -> String {
+    to_plain_word(datum).unwrap_or_else(|| format!("'{datum}'"))
+}
+
+/// Formats a value without any quotes, if it needs none.
+fn to_plain_word(datum: &Datum) -> Option<String> {
     let unquoted = match datum {
         Datum::Nil => "null".to_owned(),
         Datum::Text(text) => text.clone(),
@@ -201,5 +220,5 @@ fn to_shell_argument(datum: &Datum) -> String {
     };
     let is_plain =
         !unquoted.is_empty() && unquoted.bytes().all(|byte| byte.is_ascii_alphanumeric() || b"-_.:/".contains(&byte));
-    if is_plain && parse_argument(&unquoted).as_ref() == Ok(datum) { unquoted } else { format!("'{datum}'") }
+    (is_plain && parse_argument(&unquoted).as_ref() == Ok(datum)).then_some(unquoted)
 }

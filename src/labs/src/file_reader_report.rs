@@ -44,6 +44,8 @@ pub struct CheckedHistory {
     pub advice: String,
     /// The checker's assumptions, and options worth trying.
     pub notes: Vec<String>,
+    /// The argument for `--initial` that one of the notes suggests.
+    pub suggested_initial_value: Option<String>,
     pub strip: Strip,
     /// The operations for the enlarged view, most important first.
     pub bars: Vec<Bar>,

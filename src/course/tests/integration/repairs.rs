@@ -200,3 +200,18 @@ fn replaying_a_shrunk_failure_still_demands_answers() {
     assert!(replay_violation(&source("wrong-waits-for-ever")).unwrap().contains("still has no answer"));
     assert_eq!(replay_violation(&repair.exercise.solution), None);
 }
+
+#[test]
+fn a_replay_has_the_error_that_stopped_a_node() {
+    let exercise = &COURSE.repairs.iter().find(|repair| repair.id == "count-deposits").unwrap().exercise;
+    let script_error = |source: &str| {
+        let replay = Task::Replay(exercise.schedules.traps[0].clone());
+        let mut last_report = None;
+        attack::repair::run(&exercise.schedules, source, &replay, &mut |report| last_report = Some(report)).unwrap();
+        let Some(Report::Replayed { sequence, .. }) = last_report else { panic!("{last_report:?}") };
+        sequence.script_error
+    };
+    let (line, message) = script_error("fn on_request(request) {\n    throw \"out of ink\";\n}").unwrap();
+    assert!(line == 2 && message.contains("out of ink"), "line {line}: {message}");
+    assert_eq!(script_error(&exercise.script), None, "a wrong answer is not an error");
+}

@@ -28,6 +28,7 @@ pub(crate) fn summarize_operations(history: &History, report: &Report, notes: Ve
         why: String::new(),
         advice: String::new(),
         notes,
+        suggested_initial_value: None,
         strip: build_strip(&intervals, history.processes()),
         bars: Vec::new(),
         core_size: 0,

@@ -36,6 +36,7 @@ pub(crate) fn summarize_transactions(history: &History, report: &Report, notes: 
         why: first_anomaly.map(|anomaly| anomaly_heading(anomaly) + ".").unwrap_or_default(),
         advice: String::new(),
         notes,
+        suggested_initial_value: None,
         strip: build_strip(&intervals, history.processes()),
         bars: highlighted.iter().map(|&index| to_bar(history, index, Role::Core)).chain(context_bars).collect(),
         core_size: core.len(),

@@ -17,6 +17,8 @@ pub struct Sequence {
     pub growing_field: Option<(String, u32)>,
     /// The script's likely mistakes, in the order of their lines.
     pub warnings: Vec<Warning>,
+    /// The line and the message of the error that stopped a node, if one did. The line is 0 if none is to blame.
+    pub script_error: Option<(u32, String)>,
 }
 
 /// Code that runs, but hardly does what its author meant.

@@ -34,7 +34,7 @@ pub(super) fn check(
     }
 
     notes.extend(history_notes);
-    notes.extend(history_formats::initial::suggest_initial_value(&history, &report));
+    notes.extend(history_formats::initial::suggest_initial_value(&history, &report).map(|suggestion| suggestion.note));
     let text = if options.json {
         history_formats::report::render_json(&history, &report, &notes)? + "\n"
     } else {

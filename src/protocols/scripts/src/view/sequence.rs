@@ -10,6 +10,7 @@ use sim::{DropReason, Event, EventId, EventKind, ProcessId, Protocol as _, Span,
 use super::fields::{compare, describe_changes};
 use super::folding::{self, Draft, Importance};
 use crate::interpreter::{self, Input};
+use crate::invariants::Violation;
 use crate::node::Handled;
 use crate::words::{describe_request, id_of, quoted, summarize};
 use crate::{Message, Note, Scripts, Value};
@@ -64,9 +65,13 @@ pub(super) fn of(protocol: &Scripts, names: &Names, trace: &Trace<Scripts>) -> S
         rows_before: Vec::new(),
         sending_row: None,
     };
+    let mut script_error = None;
     for event in trace.iter() {
         builder.add(event);
-        if matches!(event.kind, EventKind::Violated(_)) {
+        if let EventKind::Violated(violation) = &event.kind {
+            if let Violation::Error { error, .. } = violation {
+                script_error = Some((error.line, error.message.clone()));
+            }
             break;
         }
     }
@@ -87,6 +92,7 @@ pub(super) fn of(protocol: &Scripts, names: &Names, trace: &Trace<Scripts>) -> S
         story: folding::story(&rows),
         steps: rows.into_iter().map(|row| row.step).collect(),
         growing_field,
+        script_error,
     }
 }
 

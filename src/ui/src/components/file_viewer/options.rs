@@ -12,17 +12,16 @@ use crate::components::widgets::target_value;
 /// It is unfolded if an option was `given`, or if the report suggests one.
 #[component]
 pub(super) fn OptionsForm(viewer: Viewer, report: FileReport, given: CheckOptions) -> impl IntoView {
-    let (advice, is_checked, has_transactions) = match report {
+    let (advice, suggested_initial_value, is_checked, has_transactions) = match report {
         FileReport::PartlyChecked(checked) | FileReport::Checked(checked) => {
-            (checked.notes, true, checked.is_transactional)
+            (checked.notes, checked.suggested_initial_value, true, checked.is_transactional)
         }
-        FileReport::Unreadable { problems } => (listed_problems(&problems), false, false),
-        _ => (Vec::new(), false, false),
+        FileReport::Unreadable { problems } => (listed_problems(&problems), None, false, false),
+        _ => (Vec::new(), None, false, false),
     };
     let is_open = given != CheckOptions::default()
         || ["`--initial", "`--model", "`--pairs"].iter().any(|flag| advice.concat().contains(flag));
-    let initial =
-        [given.initial_value.clone()].into_iter().chain(advice.iter().find_map(|line| suggested_initial_value(line)));
+    let initial = [given.initial_value.clone()].into_iter().chain(suggested_initial_value);
     let options = RwSignal::new(CheckOptions {
         initial_value: initial.filter(|line| !line.is_empty()).collect::<Vec<_>>().join("\n"),
         ..given
@@ -63,12 +62,4 @@ pub(super) fn OptionsForm(viewer: Viewer, report: FileReport, given: CheckOption
             </form>
         </details>
     }
-}
-
-/// Returns the value of a note that ends in `` `--initial VALUE`. ``, without its quotes for a shell.
-fn suggested_initial_value(note: &str) -> Option<String> {
-    let value = note.lines().find_map(|line| line.split_once("`--initial ")?.1.strip_suffix("`."))?;
-    let unquoted = value.replace("='", "=").replace("'=", "=");
-    let unquoted = unquoted.strip_prefix('\'').unwrap_or(&unquoted);
-    Some(unquoted.strip_suffix('\'').unwrap_or(unquoted).to_owned())
 }

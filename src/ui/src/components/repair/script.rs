@@ -43,7 +43,8 @@ pub(super) fn connect_editor(bench: Workbench) {
         let lines =
             replay.and_then(|replay| replay.state_change_at(cursor)).map(|state| &state.lines[..]).unwrap_or_default();
         let numbers: Vec<String> = lines.iter().map(|step| step.line.to_string()).collect();
-        let (error_line, error) = bench.syntax_error.get().or_else(|| replay?.script_error()).unwrap_or_default();
+        let (error_line, error) =
+            bench.syntax_error.get().or_else(|| replay?.sequence.script_error.clone()).unwrap_or_default();
         let warned: Vec<String> = bench.current_warnings().iter().map(|warning| warning.line.to_string()).collect();
         let marks = [
             ("data-warned", warned.join(" ")),

@@ -25,7 +25,7 @@ pub(super) fn StoryPanel(bench: Workbench) -> impl IntoView {
 
 #[component]
 fn Story(bench: Workbench, replay: Replay) -> impl IntoView {
-    let (silence, is_error) = (replay.missing_answer_text(), replay.script_error().is_some());
+    let (silence, is_error) = (replay.missing_answer_text(), replay.sequence.script_error.is_some());
     let Replay { encoded_run, origin, sequence, violation, .. } = replay;
     let title = match (&violation, origin) {
         (Some(_), _) => "What went wrong",

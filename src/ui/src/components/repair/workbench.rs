@@ -75,13 +75,6 @@ impl Replay {
         violation.map(|violation| format!("{violation}."))
     }
 
-    /// Returns the line and the message of the error that stopped a node, if one did. The line may be 0.
-    pub(super) fn script_error(&self) -> Option<(u32, String)> {
-        let (place, message) = self.violation.as_ref()?.split_once(" stops")?.1.split_once(": ")?;
-        let line = if place.is_empty() { 0 } else { place.strip_prefix(" at line ")?.parse().ok()? };
-        Some((line, message.to_owned()))
-    }
-
     pub(super) fn state_change_at(&self, cursor: Cursor) -> Option<&StateChange> {
         self.step_at(cursor)?.state.as_ref()
     }
@@ -171,7 +164,7 @@ impl Workbench {
         self.source.set(field_value(&self.script_textarea.read_value()));
         self.stop_worker();
         self.syntax_error.set(None);
-        self.replay.maybe_update(|replay| replay.take_if(|it| it.script_error().is_some()).is_some());
+        self.replay.maybe_update(|replay| replay.take_if(|it| it.sequence.script_error.is_some()).is_some());
     }
 
     /// Shows a pane. On a wide screen, only the run may be out of sight.
@@ -269,7 +262,7 @@ impl Workbench {
                 let step = if is_uneventful { 0 } else { sequence.steps.len().saturating_sub(1) };
                 self.cursor.set(Cursor { step, line: None });
                 let replay = Replay { encoded_run: code, source, origin, sequence, violation };
-                let is_worth_repeating = origin != Origin::Example && replay.script_error().is_none();
+                let is_worth_repeating = origin != Origin::Example && replay.sequence.script_error.is_none();
                 self.repeated_run.set_value(is_worth_repeating.then(|| replay.encoded_run.clone()));
                 self.replay.set(Some(replay));
             }
