@@ -197,6 +197,18 @@ fn an_operation_that_completes_after_the_failure_is_not_blamed() {
 }
 
 #[test]
+fn possible_values_are_not_exhaustive_after_an_inconclusive_check() {
+    let possible_values_after = |rounds| {
+        let writes = "0 invoke write 1\n 0 ok write\n 0 invoke write 2\n 0 ok write\n".repeat(rounds);
+        let (_, diagnosis) = explain_failure(&history(&format!("{writes} 1 invoke read\n 1 ok read 7")));
+        (diagnosis.possible_values, diagnosis.is_exhaustive)
+    };
+    assert_eq!(possible_values_after(2), (vec![Datum::Int(2)], true));
+    // So many writes use up the steps that a diagnosis may spend on one value.
+    assert_eq!(possible_values_after(51_000), (vec![], false));
+}
+
+#[test]
 fn all_failures_are_listed_in_order() {
     let writes = "0 invoke write 3\n 0 ok write\n 1 invoke write 4\n 1 ok write\n";
     let reads = "2 invoke read\n 2 ok read 3\n 2 invoke read\n 2 ok read 4\n 2 invoke read\n 2 ok read 3\n";

@@ -135,7 +135,7 @@ mod tests {
                 ":root { --lit: initial; --dim: ; --ink: var(--lit, #111) var(--dim, #eee); --t2: var(--lit, #b80) var(--dim, #ec7);\
                  --sans: \"Plex\", sans-serif; }",
             ),
-            ("lab/plate.css", ".t2 { --tc: var(--t2); --on: var(--ink); }"),
+            ("lab/plate.css", ".t2 { --tc: var(--t2); --on: var(--ink); } .is-plain { --tc: var(--ink); --on: #fff; }"),
             ("lab/canvas.css", ".font-sans { font-family: var(--sans); }"),
             (
                 "lab/stage.css",
@@ -147,9 +147,10 @@ mod tests {
         }
         assert_eq!(
             stage_styles(folder.path()).unwrap(),
-            ".t2{color:#b80;--on:#111}.font-sans{font-family:\"Plex\",sans-serif}\
+            ".t2{color:#b80;--on:#111}.is-plain{color:#111;--on:#fff}.font-sans{font-family:\"Plex\",sans-serif}\
              .ring{stroke:currentColor}.trail{stroke:currentColor}\
-             svg .cell.is-known.t2 text{font:500 11px \"Plex\",sans-serif;fill:#111}"
+             svg .cell.is-known.t2 text{font:500 11px \"Plex\",sans-serif;fill:#111}\
+             svg .cell.is-known.is-plain text{font:500 11px \"Plex\",sans-serif;fill:#fff}"
         );
     }
 }
