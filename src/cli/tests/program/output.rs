@@ -115,3 +115,24 @@ fn a_misspelled_name_gets_a_suggestion() {
         assert!(stderr.contains(expected), "{args:?}: {stderr}");
     }
 }
+
+#[test]
+fn a_lab_can_be_exactly_as_large_as_the_limit() {
+    let path = write_lab("large.toml", 1);
+    let lab = fs::read_to_string(&path).unwrap();
+    for (size, expected_code) in [(8 << 20, 0), ((8 << 20) + 1, 1)] {
+        fs::write(&path, lab.clone() + &" ".repeat(size - lab.len())).unwrap();
+        assert_eq!(run(&["run", path.to_str().unwrap()]).0, Some(expected_code), "{size} bytes");
+    }
+}
+
+#[cfg(unix)]
+#[test]
+fn an_endless_lab_repair_or_script_is_refused() {
+    let repair = concat!(env!("CARGO_MANIFEST_DIR"), "/../../content/repairs/count-deposits.toml");
+    for command in [&["run"][..], &["hunt"], &["poster"], &["attack"], &["attack", repair]] {
+        let (code, _, errors) = run(&[command, &["/dev/zero"]].concat());
+        assert_eq!(code, Some(1), "{command:?}");
+        assert!(errors.contains("/dev/zero: the file is larger than the limit of 8 MiB"), "{command:?}: {errors}");
+    }
+}

@@ -1,22 +1,37 @@
 //! Reads text files as editors save them: UTF-8 or UTF-16, with or without a byte order mark, with any line endings.
 
-use std::fs;
+use std::fs::File;
+use std::io::{self, Read as _};
 use std::path::Path;
 
 use crate::problem::{Problem, ProblemKind};
 
+/// Several times the size of a lab with as many actions and links as a scenario can have, even in UTF-16.
+const BYTES_MAX: usize = 8 << 20;
 const BYTE_ORDER_MARK: char = '\u{feff}';
 
 /// Reads a file and [decodes](decode) it.
 ///
 /// # Errors
-/// Fails if the file can't be read or isn't text.
+/// Fails if the file can't be read, is too large, or isn't text.
 pub fn read(path: &Path) -> Result<String, Problem> {
     let file = path.display().to_string();
-    match fs::read(path) {
-        Ok(bytes) => decode(&file, bytes),
-        Err(error) => Err(Problem { file, line: 0, kind: ProblemKind::Unreadable { reason: error.to_string() } }),
-    }
+    let kind = match read_start(path, BYTES_MAX + 1) {
+        Ok(bytes) if bytes.len() <= BYTES_MAX => return decode(&file, bytes),
+        Ok(_) => ProblemKind::invalid(
+            format!("the file is larger than the limit of {} MiB", BYTES_MAX >> 20),
+            "check that it is the right file, or shorten it",
+        ),
+        Err(error) => ProblemKind::Unreadable { reason: error.to_string() },
+    };
+    Err(Problem { file, line: 0, kind })
+}
+
+/// Reads at most `length` bytes. A pipe or a device has no size to check beforehand, and may never end.
+fn read_start(path: &Path, length: usize) -> io::Result<Vec<u8>> {
+    let mut bytes = Vec::new();
+    File::open(path)?.take(length as u64).read_to_end(&mut bytes)?;
+    Ok(bytes)
 }
 
 /// Decodes a file's bytes to text with `\n` line endings and no byte order mark.
