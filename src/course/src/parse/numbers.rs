@@ -40,7 +40,7 @@ pub(crate) fn find_unsourced(front_matter: &str, body: &Body<'_>) -> Vec<Unsourc
     let mut unsourced = Vec::new();
     for prose in prose_to_check(body) {
         for number in quantities_in(prose.text) {
-            if number.value >= SMALLEST_CHECKED && !known.iter().any(|&value| number.is_rounded_from(value)) {
+            if number.value >= SMALLEST_CHECKED && !number.is_rounded_from_any(&known) {
                 unsourced.push(UnsourcedNumber { number: number.text.to_owned(), line: prose.location.line });
             }
         }
@@ -48,7 +48,7 @@ pub(crate) fn find_unsourced(front_matter: &str, body: &Body<'_>) -> Vec<Unsourc
     unsourced
 }
 
-/// Collects the values in the front matter's tables, in fenced blocks, and in the URLs of control links.
+/// Collects the values in the front matter's tables, in fenced blocks, and in the URLs of control links, sorted.
 fn known_values(front_matter: &str, body: &Body<'_>) -> Vec<f64> {
     let tables = front_matter.split_once("\n[").map_or("", |(_, tables)| tables);
     let mut known = values_in(tables);
@@ -59,6 +59,7 @@ fn known_values(front_matter: &str, body: &Body<'_>) -> Vec<f64> {
         }
     }
     known.extend(body.footnotes.values().flat_map(|footnote| values_in_controls(&footnote.tokens)));
+    known.sort_by(f64::total_cmp);
     known
 }
 
@@ -192,6 +193,11 @@ struct Number<'a> {
 }
 
 impl Number<'_> {
+    fn is_rounded_from_any(&self, sorted: &[f64]) -> bool {
+        let (below, above) = sorted.split_at(sorted.partition_point(|&value| value < self.value));
+        [below.last(), above.first()].into_iter().flatten().any(|&nearest| self.is_rounded_from(nearest))
+    }
+
     fn is_rounded_from(&self, exact: f64) -> bool {
         let decimal_count = self.text.split_once('.').map_or(0, |(_, decimals)| decimals.len());
         let tolerance = 0.5 * 10_f64.powi(-i32::try_from(decimal_count).unwrap_or(0));
@@ -265,6 +271,7 @@ mod tests {
     #[test]
     fn a_number_from_a_lab_may_be_rounded_or_converted() {
         check("At 1.5 s, or 1500 ms, 2,000 requests arrive, and then 100.", &[]);
+        check("43, 44, 45\n\n```lab\nrates = [50, 44.6, 43.4, 20]\n```", &[(10, "44")]);
         check("At 99.6 s.", &[(10, "99.6")]);
         check("At 2,001 s.", &[(10, "2,001")]);
     }
