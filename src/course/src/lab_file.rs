@@ -6,7 +6,7 @@ use labs::{Claim, Lab, LessonText};
 
 use crate::load::text_file;
 use crate::parse::lab::LabOrigin;
-use crate::problem::{Diagnostics, Problem};
+use crate::problem::{Diagnostics, Problem, SourceText};
 use crate::snippet::Snippet;
 use crate::{parse, resolve};
 
@@ -24,8 +24,9 @@ pub fn read(path: &Path) -> Result<(Lab, Vec<Claim>), Vec<Problem>> {
 /// # Errors
 /// See [`read`].
 pub fn parse(file: &str, text: &str) -> Result<(Lab, Vec<Claim>), Vec<Problem>> {
+    let source = SourceText::new(text.to_owned());
     Diagnostics::collect(|diagnostics| {
-        let parsed = parse::lab::parse(Snippet::new(text, diagnostics.at(file, 1)), LabOrigin::File)?;
+        let parsed = parse::lab::parse(Snippet::of_file(file, &source, diagnostics), LabOrigin::File)?;
         let block = resolve::lab::resolve(&parsed)?;
         Some((block.lab, block.claims))
     })
@@ -36,8 +37,9 @@ pub fn parse(file: &str, text: &str) -> Result<(Lab, Vec<Claim>), Vec<Problem>> 
 /// # Errors
 /// See [`read`].
 pub fn parse_with_lesson_text(file: &str, text: &str) -> Result<(Lab, LessonText), Vec<Problem>> {
+    let source = SourceText::new(text.to_owned());
     Diagnostics::collect(|diagnostics| {
-        let parsed = parse::lab::parse(Snippet::new(text, diagnostics.at(file, 1)), LabOrigin::File)?;
+        let parsed = parse::lab::parse(Snippet::of_file(file, &source, diagnostics), LabOrigin::File)?;
         let block = resolve::lab::resolve(&parsed)?;
         let stake = resolve::lab::stake::resolve(&parsed, &block.lab.scenario);
         Some((block.lab, LessonText { stake, ..block.lesson_text }))

@@ -7,7 +7,7 @@ use labs::attack::{Outcome, RUN_COUNTS, Report};
 use model::view::sequence::Warning;
 
 use crate::load::text_file;
-use crate::problem::{Diagnostics, Problem};
+use crate::problem::{Diagnostics, Problem, SourceText};
 use crate::snippet::Snippet;
 pub use crate::types::Repair;
 use crate::{parse, resolve};
@@ -28,8 +28,9 @@ impl Repair {
     /// # Errors
     /// See [`Self::read`].
     pub fn parse(id: &str, file: &str, text: &str) -> Result<Self, Vec<Problem>> {
+        let source = SourceText::new(text.to_owned());
         Diagnostics::collect(|diagnostics| {
-            let parsed = parse::repair::parse(Snippet::new(text, diagnostics.at(file, 1)))?;
+            let parsed = parse::repair::parse(Snippet::of_file(file, &source, diagnostics))?;
             resolve::repair::resolve(id, &parsed)
         })
     }

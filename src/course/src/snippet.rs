@@ -4,7 +4,7 @@ use core::ops::Range;
 
 use toml::Spanned;
 
-use crate::problem::{Location, Namespace, ProblemKind, Suggestion};
+use crate::problem::{Diagnostics, Location, Namespace, ProblemKind, SourceText, Suggestion};
 
 /// A piece of an author's text: a file, the content of a fenced block, or a single TOML string.
 #[derive(Clone, Copy, Debug)]
@@ -17,6 +17,11 @@ pub(crate) struct Snippet<'a> {
 impl<'a> Snippet<'a> {
     pub(crate) fn new(text: &'a str, location: Location<'a>) -> Self {
         Self { text, location }
+    }
+
+    /// Returns an entire file. `name` is the name to use in messages.
+    pub(crate) fn of_file(name: &'a str, source: &'a SourceText, diagnostics: &'a Diagnostics) -> Self {
+        Self::new(source.as_str(), diagnostics.at(name, 1).with_source(source))
     }
 
     /// Returns other text at the same location, usually one word of this snippet.
@@ -49,7 +54,7 @@ impl<'a> Snippet<'a> {
     }
 
     pub(crate) fn at_offset(self, offset: usize) -> Location<'a> {
-        self.location.with_line(self.location.line + self.text_before(offset).matches('\n').count())
+        self.location.after(self.text_before(offset))
     }
 
     /// Locates `key = …` or `[key]` in this TOML, or else the opening fence.

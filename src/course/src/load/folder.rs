@@ -5,7 +5,7 @@ use std::path::Path;
 
 use super::stock::{Stock, list_dir};
 use super::text_file;
-use crate::problem::Diagnostics;
+use crate::problem::{Diagnostics, SourceText};
 use crate::snippet::Snippet;
 
 /// About twenty times the size of the longest stock lesson.
@@ -34,13 +34,13 @@ impl FilePath {
 pub(crate) struct LoadedFile<'a> {
     /// The name to use in messages.
     name: String,
-    text: String,
+    text: SourceText,
     diagnostics: &'a Diagnostics,
 }
 
 impl LoadedFile<'_> {
     pub(crate) fn content(&self) -> Snippet<'_> {
-        Snippet::new(&self.text, self.diagnostics.at(&self.name, 1))
+        Snippet::of_file(&self.name, &self.text, self.diagnostics)
     }
 }
 
@@ -66,7 +66,7 @@ impl<'a> Folder<'a> {
             FilePath::Local(path) => (self.display_name(path), self.read_local(path)?),
             FilePath::Stock(path) => (format!("(stock) {path}"), self.stock.file(path)?.to_owned()),
         };
-        Some(LoadedFile { name, text, diagnostics: self.diagnostics })
+        Some(LoadedFile { name, text: SourceText::new(text), diagnostics: self.diagnostics })
     }
 
     /// Returns a local file's name for messages.

@@ -4,6 +4,7 @@ use core::cell::RefCell;
 use core::fmt;
 
 use super::kind::ProblemKind;
+use super::source_text::SourceText;
 
 /// An error or a warning about a course's files.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -53,7 +54,7 @@ impl Diagnostics {
     }
 
     pub(crate) fn at<'a>(&'a self, file: &'a str, line: usize) -> Location<'a> {
-        Location { diagnostics: self, file, line }
+        Location { diagnostics: self, source: None, file, line }
     }
 
     /// Returns the location for problems that concern an entire file.
@@ -78,6 +79,8 @@ impl Diagnostics {
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Location<'a> {
     diagnostics: &'a Diagnostics,
+    /// The file's text, if it is loaded.
+    source: Option<&'a SourceText>,
     pub(crate) file: &'a str,
     pub(crate) line: usize,
 }
@@ -85,6 +88,16 @@ pub(crate) struct Location<'a> {
 impl<'a> Location<'a> {
     pub(crate) fn with_line(self, line: usize) -> Self {
         Self { line, ..self }
+    }
+
+    pub(crate) fn with_source(self, source: &'a SourceText) -> Self {
+        Self { source: Some(source), ..self }
+    }
+
+    /// Locates the end of text that starts here.
+    pub(crate) fn after(self, text: &str) -> Self {
+        let indexed = self.source.and_then(|source| source.count_line_ends(text));
+        self.with_line(self.line + indexed.unwrap_or_else(|| text.matches('\n').count()))
     }
 
     /// Reports an error, which makes the read fail.

@@ -6,7 +6,7 @@ use registry::Scenario;
 use super::build::build_lab;
 use crate::parse;
 use crate::parse::lab::ParsedLab;
-use crate::problem::{Diagnostics, Location, ProblemKind};
+use crate::problem::{Diagnostics, Location, ProblemKind, SourceText};
 use crate::snippet::Snippet;
 use crate::types::Prevention;
 
@@ -38,7 +38,8 @@ pub(super) fn resolve(parsed: &ParsedLab<'_>, original: &Scenario) -> Option<Pre
 fn build_with_overrides(parsed: &ParsedLab<'_>, overrides: &toml::Table, location: Location<'_>) -> Option<Scenario> {
     let text = parsed.toml_with_overrides(overrides)?;
     let result = Diagnostics::collect(|diagnostics| {
-        let toml = Snippet::new(&text, diagnostics.at(location.file, 1));
+        let source = SourceText::new(text);
+        let toml = Snippet::of_file(location.file, &source, diagnostics);
         build_lab(&parse::lab::parse(toml, parsed.origin)?)
     });
     match result {
