@@ -84,7 +84,7 @@ impl<'a> Snippet<'a> {
         let known: Vec<_> = known.into_iter().collect();
         let index = known.iter().position(|name| name.as_ref() == self.text);
         if index.is_none() {
-            self.report_unknown(namespace, Suggestion::new(self.text, known));
+            self.report_unknown(namespace, self.location.suggest(self.text, known));
         }
         index
     }

@@ -1,6 +1,6 @@
 //! Checks that each link to an anchor or to a lab's moment has a target.
 
-use crate::problem::{Diagnostics, Location, ProblemKind, suggest};
+use crate::problem::{Diagnostics, Location, ProblemKind};
 use crate::resolve::links::{AnchorKind, AnchorLink, PageLinks};
 
 pub(crate) fn check(pages: &[PageLinks], diagnostics: &Diagnostics) {
@@ -16,7 +16,7 @@ pub(crate) fn check(pages: &[PageLinks], diagnostics: &Diagnostics) {
 
 fn check_link(link: &AnchorLink, target: &PageLinks, location: Location<'_>) {
     let Some(anchor) = target.anchors.get(&link.anchor) else {
-        let help = suggest(&link.anchor, target.anchors.keys().map(String::as_str));
+        let help = location.suggest(&link.anchor, target.anchors.keys()).to_string();
         location.error(format!("there is no heading or lab `#{}` in {}", link.anchor, target.id), help);
         return;
     };

@@ -9,7 +9,7 @@ use toml::Spanned;
 use toml::de::{DeValue, ValueDeserializer};
 
 use super::spec::units::{DriftText, LatencyText, RangeText, ShareText};
-use super::toml_text::{classify_message, enclosing_table};
+use super::toml_text::{ERRORS_MAX, classify_message, enclosing_table};
 use crate::problem::{Location, Namespace, ProblemKind, Suggestion};
 use crate::snippet::Snippet;
 
@@ -40,7 +40,7 @@ impl SettingsParser<'_, '_> {
         }
 
         let unknown_keys: Vec<_> = table.keys().filter(|key| !known_keys.contains(&key.get_ref().as_ref())).collect();
-        for key in &unknown_keys {
+        for key in unknown_keys.iter().take(ERRORS_MAX) {
             self.toml.at(key).report(ProblemKind::UnknownKey {
                 key: key.get_ref().to_string(),
                 table: self.table_around(key),

@@ -1,10 +1,14 @@
 //! Collects problems. Reading continues after an error, so that an author sees all of them at once.
 
-use core::cell::RefCell;
+use core::cell::{Cell, RefCell};
 use core::fmt;
 
 use super::kind::ProblemKind;
 use super::source_text::SourceText;
+use super::suggestion::Suggestion;
+
+/// The names that one read may compare for suggestions. Each broken link is compared with every heading, for example.
+const COMPARED_NAMES_MAX: usize = 20_000;
 
 /// An error or a warning about a course's files.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -38,6 +42,7 @@ pub(crate) fn sort_by_location(problems: &mut [Problem]) {
 pub(crate) struct Diagnostics {
     errors: RefCell<Vec<Problem>>,
     warnings: RefCell<Vec<Problem>>,
+    compared_names: Cell<usize>,
 }
 
 impl Diagnostics {
@@ -123,6 +128,17 @@ impl<'a> Location<'a> {
     /// Reports a [`ProblemKind::Advice`] warning.
     pub(crate) fn advise(self, message: impl Into<String>, help: impl Into<String>) {
         self.warn(ProblemKind::Advice { message: message.into(), help: help.into() });
+    }
+
+    /// Like [`Suggestion::new`], for options that an author can have any number of. Past a budget, it suggests nothing.
+    pub(crate) fn suggest(self, unknown: &str, options: impl IntoIterator<Item = impl AsRef<str>>) -> Suggestion {
+        let compared = &self.diagnostics.compared_names;
+        if compared.get() >= COMPARED_NAMES_MAX {
+            return Suggestion::ChooseFrom(Vec::new());
+        }
+        let options: Vec<_> = options.into_iter().collect();
+        compared.set(compared.get() + options.len());
+        Suggestion::new(unknown, options)
     }
 
     pub(crate) fn checkpoint(self) -> Checkpoint<'a> {

@@ -2,6 +2,11 @@
 
 use core::fmt;
 
+/// The most options that a message lists.
+const LISTED_MAX: usize = 100;
+/// The longest name whose spelling is compared. A comparison takes quadratic time and memory.
+const COMPARED_CHARS_MAX: usize = 100;
+
 /// Words that people try, each with the word that Cutset uses.
 const SYNONYMS: [(&str, &str); 12] = [
     ("get", "read"),
@@ -50,6 +55,9 @@ impl fmt::Display for Suggestion {
         match self {
             Self::DidYouMean(name) => write!(f, "did you mean `{name}`?"),
             Self::ChooseFrom(options) if options.is_empty() => Ok(()),
+            Self::ChooseFrom(options) if options.len() > LISTED_MAX => {
+                write!(f, "choose from {} and {} more", options[..LISTED_MAX].join(", "), options.len() - LISTED_MAX)
+            }
             Self::ChooseFrom(options) => write!(f, "choose from {}", options.join(", ")),
             Self::Hint(hint) => f.write_str(hint),
         }
@@ -74,10 +82,17 @@ pub(crate) fn closest_match<'a>(unknown: &str, options: impl IntoIterator<Item =
         }
     }
 
-    let max_distance = match unknown.chars().count() {
+    let length = unknown.chars().count();
+    let max_distance = match length {
         0 | 1 => 0,
-        length => length.div_ceil(3).max(2),
+        2..=COMPARED_CHARS_MAX => length.div_ceil(3).max(2),
+        _ => return None,
     };
     let distance = |option: &&str| strsim::damerau_levenshtein(&unknown, &option.to_lowercase());
-    options.into_iter().min_by_key(distance).filter(|closest| distance(closest) <= max_distance)
+    let has_similar_length = |option: &&str| option.chars().count().abs_diff(length) <= max_distance;
+    options
+        .into_iter()
+        .filter(has_similar_length)
+        .min_by_key(distance)
+        .filter(|closest| distance(closest) <= max_distance)
 }

@@ -8,7 +8,7 @@ use serde::de::DeserializeOwned;
 use crate::snippet::Snippet;
 
 pub(super) use errors::{classify_message, enclosing_table};
-pub(super) use recovery::recover;
+pub(super) use recovery::{ERRORS_MAX, recover};
 
 /// A spec, with the TOML that its spans refer to.
 pub(crate) struct Parsed<'a, T> {

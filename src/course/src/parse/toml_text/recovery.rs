@@ -9,7 +9,7 @@ use crate::problem::ProblemKind;
 use crate::snippet::Snippet;
 
 /// Beyond this many, errors are mostly caused by earlier ones.
-const ERRORS_MAX: usize = 20;
+pub(crate) const ERRORS_MAX: usize = 20;
 
 /// TOML with its invalid statements blanked out.
 pub(crate) struct Recovered {

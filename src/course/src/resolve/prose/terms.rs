@@ -4,7 +4,7 @@ use model::words::capitalize;
 use pulldown_cmark::{Event, TagEnd};
 
 use crate::parse::markdown::Token;
-use crate::problem::{Namespace, Suggestion};
+use crate::problem::Namespace;
 use crate::resolve::index::CourseIndex;
 use crate::snippet::Snippet;
 use crate::types::Term;
@@ -17,7 +17,7 @@ pub(super) fn record_first_use<'a>(
     marked_ids: &mut Vec<String>,
 ) -> Option<&'a Term> {
     let Some(term) = index.terms.iter().find(|term| term.id == id.text) else {
-        let suggestion = Suggestion::new(id.text, index.terms.iter().map(|term| &term.id));
+        let suggestion = id.location.suggest(id.text, index.terms.iter().map(|term| &term.id));
         id.report_unknown(Namespace::Term, suggestion.or_hint("add it to glossary.toml"));
         return None;
     };
