@@ -1,5 +1,6 @@
 //! `cutset claims`: replays the labs to verify the lessons' claims, and offers teaching advice.
 
+use std::collections::HashSet;
 use std::path::{Path, PathBuf};
 
 use course::problem::suggest;
@@ -76,7 +77,8 @@ fn verify(course: &Course, pages: &[&Page], options: &Options) -> Result<(), Cli
 }
 
 fn print_warnings_and_advice(course: &Course, problems: &[course::Problem], options: &Options) {
-    let (warnings, tips): (Vec<_>, Vec<_>) = problems.iter().partition(|problem| course.warnings.contains(problem));
+    let course_warnings: HashSet<_> = course.warnings.iter().collect();
+    let (warnings, tips): (Vec<_>, Vec<_>) = problems.iter().partition(|problem| course_warnings.contains(problem));
     for warning in warnings {
         output::eprintln(format_args!("warning: {warning}"));
     }

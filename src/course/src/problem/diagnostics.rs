@@ -11,7 +11,7 @@ use super::suggestion::Suggestion;
 const COMPARED_NAMES_MAX: usize = 20_000;
 
 /// An error or a warning about a course's files.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Problem {
     pub file: String,
     /// Counts from 1; 0 if the problem concerns the entire file.

@@ -7,7 +7,7 @@ use sim::Time;
 use super::suggestion::Suggestion;
 
 /// A mistake has its own variant if several rules report it, or if code needs its details.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum ProblemKind {
     Unreadable {
         reason: String,
@@ -143,7 +143,7 @@ impl fmt::Display for ProblemKind {
 }
 
 /// Markup that Markdown accepts, but that has no effect in a lesson.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Markup {
     Html,
     /// A control whose address has spaces but no angle brackets.
@@ -153,7 +153,7 @@ pub enum Markup {
 }
 
 /// The kind of thing that a name refers to.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Namespace {
     // Built in.
     Action,

@@ -23,7 +23,7 @@ const SYNONYMS: [(&str, &str); 12] = [
     ("reconnect", "heal_all"),
 ];
 
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Suggestion {
     DidYouMean(String),
     ChooseFrom(Vec<String>),

@@ -1,5 +1,7 @@
 //! Resolves `glossary.toml`, and combines it with the stock glossary.
 
+use std::collections::{BTreeMap, BTreeSet};
+
 use super::catalog::Catalog;
 use super::index::CourseIndex;
 use super::links::{Linker, PageId};
@@ -13,12 +15,15 @@ use crate::types::{Course, Term};
 
 pub(crate) fn resolve(Parsed { toml, spec }: &Parsed<'_, GlossarySpec>, index: &CourseIndex) -> Vec<Term> {
     let mut linker = Linker::new(PageId::Glossary, toml.location.file, index);
-    let mut terms: Vec<Term> = Vec::new();
+    let mut terms = Vec::new();
+    let mut first_lines = BTreeMap::new();
     for entry in &spec.term {
         let term = resolve_term(entry, *toml, &mut linker);
-        if let Some(first) = terms.iter().find(|earlier| earlier.id == term.id) {
-            let message = format!("`{}` is already defined on line {}", term.term, first.line);
+        if let Some(line) = first_lines.get(&term.id) {
+            let message = format!("`{}` is already defined on line {line}", term.term);
             toml.at(&entry.term).error(message, "keep one of the two");
+        } else {
+            first_lines.insert(term.id.clone(), term.line);
         }
         terms.push(term);
     }
@@ -44,9 +49,10 @@ pub(crate) fn terms_to_publish(
     index: &CourseIndex,
     local_terms: &[Term],
 ) -> Vec<Term> {
+    let local_ids: BTreeSet<&String> = local_terms.iter().map(|term| &term.id).collect();
     let is_published = |term: &&Term| {
         // In a copy of the stock course, the local terms are stock terms too.
-        let is_by_author = catalog.inherits_stock && local_terms.contains(term);
+        let is_by_author = catalog.inherits_stock && local_ids.contains(&term.id);
         is_by_author || !index.is_omitted(&term.lesson) || course.pages().any(|page| page.terms.contains(&term.id))
     };
     index.terms.iter().filter(is_published).cloned().collect()

@@ -41,8 +41,12 @@ pub(super) fn lesson_steps(lesson: &Lesson) -> Vec<Step<'_>> {
         match block {
             Block::Html(html) => {
                 preceding_html = html;
-                let has_heading = |anchor: &str| html.contains(&format!("<h2 id=\"{anchor}\">"));
-                while let Some(section) = sections.next_if(|section| has_heading(&section.anchor)) {
+                let mut rest = html.as_str();
+                while let Some(&section) = sections.peek()
+                    && let Some((_, after)) = rest.split_once(&format!("<h2 id=\"{}\">", section.anchor))
+                {
+                    rest = after;
+                    sections.next();
                     steps.push(Step {
                         anchor: &section.anchor,
                         number: &section.number,

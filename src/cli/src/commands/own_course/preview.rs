@@ -1,6 +1,7 @@
 //! The live preview of a course: rebuilds its site after each save, and signals open pages to reload.
 
 use std::collections::BTreeMap;
+use std::collections::HashSet;
 use std::path::{Path, PathBuf};
 use std::sync::mpsc::{self, Receiver, RecvTimeoutError, Sender};
 use std::sync::{Arc, Mutex, PoisonError};
@@ -72,7 +73,7 @@ impl Preview {
 
         // The snapshot comes first, so that a save during the first build is noticed.
         let snapshot = take_snapshot(dir);
-        let mut watcher = Watcher { writer, status: status.clone(), index_queue, printed_warnings: Vec::new() };
+        let mut watcher = Watcher { writer, status: status.clone(), index_queue, printed_warnings: HashSet::new() };
         if let Err(error) = watcher.rebuild() {
             watcher.report(&error);
         }
@@ -98,7 +99,7 @@ struct Watcher {
     status: SharedStatus,
     index_queue: Sender<Arc<Course>>,
     /// The warnings of the last good version, which are not printed again.
-    printed_warnings: Vec<course::Problem>,
+    printed_warnings: HashSet<course::Problem>,
 }
 
 impl Watcher {
@@ -131,7 +132,7 @@ impl Watcher {
         for warning in course.warnings.iter().filter(|warning| !self.printed_warnings.contains(warning)) {
             output::eprintln(format_args!("warning: {warning}"));
         }
-        self.printed_warnings.clone_from(&course.warnings);
+        self.printed_warnings = course.warnings.iter().cloned().collect();
 
         // Sending fails only if the indexer has panicked, and that has already been printed.
         let _ = self.index_queue.send(Arc::clone(&course));
