@@ -194,6 +194,8 @@ describe('the promises', () => {
       const { page, plate, panel, hand, context } = await halfIsEnough(options);
       await playToStop(plate);
       await hand(panel.getByRole('button', { name: 'Why?' }));
+      const boxes = () => Promise.all([panel.locator('[data-why]').boundingBox(), plate.closer().boundingBox()]);
+      await until('the answer to be in sight', boxes, ([answer, sheet]) => answer.y + 200 < sheet.y + sheet.height);
       assert.deepEqual(await findings(page), []);
       await context.close();
     });

@@ -3,6 +3,7 @@
 use leptos::prelude::*;
 use model::view::InvariantView;
 use sim::Time;
+use viz::dom::sight;
 use viz::lab::state::{LabState, Selection};
 
 use super::inspector::cause_chain_view;
@@ -11,6 +12,7 @@ use crate::components::widgets::{EventButton, Icon, SeekButton, narration_view, 
 
 #[component]
 pub(super) fn InvariantsSheet() -> impl IntoView {
+    scroll_to_causes();
     use_lab().reactive_view(|state| {
         let view = &state.snapshot.get().view;
         // Nothing can be violated before the run begins. Where there are leaders, it begins with the first term.
@@ -31,6 +33,19 @@ pub(super) fn InvariantsSheet() -> impl IntoView {
             </div>
         }
     })
+}
+
+/// Scrolls up when *Why?* is pressed, because the causes unfold below it, often beyond the sheet's edge.
+fn scroll_to_causes() {
+    let lab = use_lab();
+    Effect::new(move |previous: Option<Selection>| {
+        let selection = lab.with(|state| state.selection.get());
+        if previous.is_some_and(|previous| previous != selection) {
+            let figure = lab.handle().figure.clone();
+            request_animation_frame(move || sight::show_in_sheet(&figure, ".breach:has(.why) .breach-do"));
+        }
+        selection
+    });
 }
 
 fn invariant_status_view(state: &LabState, invariant: &InvariantView, is_untested: bool) -> AnyView {
