@@ -1,12 +1,17 @@
 //! Collects problems. Reading continues after an error, so that an author sees all of them at once.
 
-use core::cell::RefCell;
+use core::cell::{Cell, RefCell};
 use core::fmt;
 
 use super::kind::ProblemKind;
+use super::source_text::SourceText;
+use super::suggestion::Suggestion;
+
+/// The names that one read may compare for suggestions. Each broken link is compared with every heading, for example.
+const COMPARED_NAMES_MAX: usize = 20_000;
 
 /// An error or a warning about a course's files.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Problem {
     pub file: String,
     /// Counts from 1; 0 if the problem concerns the entire file.
@@ -37,6 +42,7 @@ pub(crate) fn sort_by_location(problems: &mut [Problem]) {
 pub(crate) struct Diagnostics {
     errors: RefCell<Vec<Problem>>,
     warnings: RefCell<Vec<Problem>>,
+    compared_names: Cell<usize>,
 }
 
 impl Diagnostics {
@@ -53,7 +59,7 @@ impl Diagnostics {
     }
 
     pub(crate) fn at<'a>(&'a self, file: &'a str, line: usize) -> Location<'a> {
-        Location { diagnostics: self, file, line }
+        Location { diagnostics: self, source: None, file, line }
     }
 
     /// Returns the location for problems that concern an entire file.
@@ -78,6 +84,8 @@ impl Diagnostics {
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Location<'a> {
     diagnostics: &'a Diagnostics,
+    /// The file's text, if it is loaded.
+    source: Option<&'a SourceText>,
     pub(crate) file: &'a str,
     pub(crate) line: usize,
 }
@@ -85,6 +93,16 @@ pub(crate) struct Location<'a> {
 impl<'a> Location<'a> {
     pub(crate) fn with_line(self, line: usize) -> Self {
         Self { line, ..self }
+    }
+
+    pub(crate) fn with_source(self, source: &'a SourceText) -> Self {
+        Self { source: Some(source), ..self }
+    }
+
+    /// Locates the end of text that starts here.
+    pub(crate) fn after(self, text: &str) -> Self {
+        let indexed = self.source.and_then(|source| source.count_line_ends(text));
+        self.with_line(self.line + indexed.unwrap_or_else(|| text.matches('\n').count()))
     }
 
     /// Reports an error, which makes the read fail.
@@ -110,6 +128,17 @@ impl<'a> Location<'a> {
     /// Reports a [`ProblemKind::Advice`] warning.
     pub(crate) fn advise(self, message: impl Into<String>, help: impl Into<String>) {
         self.warn(ProblemKind::Advice { message: message.into(), help: help.into() });
+    }
+
+    /// Like [`Suggestion::new`], for options that an author can have any number of. Past a budget, it suggests nothing.
+    pub(crate) fn suggest(self, unknown: &str, options: impl IntoIterator<Item = impl AsRef<str>>) -> Suggestion {
+        let compared = &self.diagnostics.compared_names;
+        if compared.get() >= COMPARED_NAMES_MAX {
+            return Suggestion::ChooseFrom(Vec::new());
+        }
+        let options: Vec<_> = options.into_iter().collect();
+        compared.set(compared.get() + options.len());
+        Suggestion::new(unknown, options)
     }
 
     pub(crate) fn checkpoint(self) -> Checkpoint<'a> {
