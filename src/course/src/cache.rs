@@ -2,6 +2,7 @@
 
 use std::collections::BTreeMap;
 
+use crate::load::{FileCache, FileStore, SourceFiles};
 use crate::problem::Problem;
 use crate::resolve::catalog::Catalog;
 use crate::resolve::index::CourseIndex;
@@ -15,10 +16,11 @@ use crate::types::Lesson;
 pub struct ReadCache {
     /// Lessons without errors, by file name.
     lessons: BTreeMap<String, CachedLesson>,
-    /// Besides its file, a lesson depends only on this index and on its title in the manifest.
+    /// Besides its file and those it refers to, a lesson depends only on this index and on its title in the manifest.
     index: CourseIndex,
     listed_titles: Vec<Option<String>>,
     pub(crate) values: ValueCache,
+    pub(crate) files: FileCache,
 }
 
 #[derive(Debug)]
@@ -30,6 +32,11 @@ struct CachedLesson {
 }
 
 impl ReadCache {
+    /// Returns the files that the last read looked for, even if it failed.
+    pub fn source_files(&self) -> &SourceFiles {
+        &self.files.sources
+    }
+
     /// Drops all lessons if the inputs that they share have changed.
     pub(crate) fn invalidate_if_changed(&mut self, catalog: &Catalog, index: &CourseIndex) {
         let listed_titles: Vec<_> = catalog.lessons.iter().map(|lesson| lesson.title.clone()).collect();
@@ -40,9 +47,12 @@ impl ReadCache {
         }
     }
 
-    /// Returns a file's lesson and reports its warnings again, unless its text has changed.
-    pub(crate) fn reuse(&self, content: Snippet<'_>) -> Option<(Lesson, PageLinks)> {
+    /// Returns a file's lesson and reports its warnings again, unless its text or a file that it refers to has changed.
+    pub(crate) fn reuse(&self, content: Snippet<'_>, files: &FileStore) -> Option<(Lesson, PageLinks)> {
         let cached = self.lessons.get(content.location.file).filter(|cached| cached.text == content.text)?;
+        if cached.links.requested_files.iter().any(|(path, result)| files.get(path) != *result) {
+            return None;
+        }
         for warning in &cached.warnings {
             content.location.with_line(warning.line).warn(warning.kind.clone());
         }

@@ -20,7 +20,7 @@ mod types;
 
 pub use cache::ReadCache;
 pub use checks::teaching::teaching_warnings;
-pub use load::{Stock, text_file};
+pub use load::{SourceFiles, Stock, text_file};
 pub use problem::{Problem, ProblemKind};
 pub use types::*;
 

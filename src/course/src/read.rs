@@ -5,7 +5,7 @@
 use std::path::Path;
 
 use crate::cache::ReadCache;
-use crate::load::{FilePath, Folder, Stock};
+use crate::load::{FilePath, FileStore, Folder, Stock};
 use crate::parse::manifest::Manifest;
 use crate::problem::{Diagnostics, Problem};
 use crate::resolve::catalog::{Catalog, ListedLesson};
@@ -30,7 +30,11 @@ impl Course {
     /// # Errors
     /// See [`Self::read`].
     pub fn read_cached(dir: &Path, stock: &Stock, cache: &mut ReadCache) -> Result<Self, Vec<Problem>> {
-        Diagnostics::collect(|diagnostics| read_course(&Folder { dir, stock, diagnostics }, cache))
+        let files = FileStore::new(dir, core::mem::take(&mut cache.files));
+        let course =
+            Diagnostics::collect(|diagnostics| read_course(&Folder { dir, stock, files: &files, diagnostics }, cache));
+        cache.files = files.into_cache();
+        course
     }
 }
 
@@ -58,6 +62,8 @@ fn read_course(folder: &Folder<'_>, cache: &mut ReadCache) -> Option<Course> {
     let symptoms = reader.read_symptoms(&lessons);
     let repairs = reader.read_repairs();
     let redirects = resolve::redirects::resolve(&manifest, &reader.index);
+    let files = resolve::files::resolve(&manifest, &reader.links, folder);
+    let corrections = resolve::fragments::match_anchors(&mut reader.links);
 
     checks::links::check(&reader.links, folder.diagnostics);
     checks::unlisted_files::check(&catalog, folder);
@@ -74,9 +80,11 @@ fn read_course(folder: &Folder<'_>, cache: &mut ReadCache) -> Option<Course> {
         redirects,
         frozen_labs,
         repairs,
+        files,
         warnings: Vec::new(),
     };
     course.glossary = resolve::glossary::terms_to_publish(&course, &catalog, &reader.index, &local_terms);
+    resolve::fragments::apply(&corrections, &mut course);
     resolve::links::record_linked_moments(&reader.links, &mut course);
     course.warnings = folder.diagnostics.take_warnings();
     Some(course)
@@ -96,14 +104,15 @@ impl Reader<'_> {
     fn read_lesson(&mut self, listed: &ListedLesson) -> Option<Lesson> {
         let file = self.folder.load(listed.file.as_ref()?)?;
         let content = file.content();
-        if let Some((lesson, links)) = self.cache.reuse(content) {
+        if let Some((lesson, links)) = self.cache.reuse(content, self.folder.files) {
             self.links.push(links);
             return Some(lesson);
         }
 
         let checkpoint = content.location.checkpoint();
         let document = parse::document::parse(content)?;
-        let resolved = resolve::lesson::resolve(&document, listed, &self.index, &mut self.cache.values);
+        let resolved =
+            resolve::lesson::resolve(&document, listed, &self.index, self.folder.files, &mut self.cache.values);
         checks::lesson::check(&resolved.page, document.body.source, listed.number, &self.index);
 
         self.links.push(resolved.links.clone());
@@ -122,7 +131,7 @@ impl Reader<'_> {
         let path = path.unwrap_or_else(|| FilePath::Local(FILE.to_owned()));
         let file = self.folder.load(&path)?;
         let document = parse::document::parse(file.content())?;
-        let (home, links) = resolve::home::resolve(&document, &self.index, &mut self.cache.values);
+        let (home, links) = resolve::home::resolve(&document, &self.index, self.folder.files, &mut self.cache.values);
         checks::unsupported_blocks::check_home(&document.body);
         self.links.push(links);
         if path.is_stock() { Some(resolve::home::adapt_stock(home?, &self.manifest.spec)) } else { home }
@@ -139,8 +148,14 @@ impl Reader<'_> {
         if path.is_stock() {
             resolve::workshops::remove_tracks(&mut document);
         }
-        let (workshops, links) =
-            resolve::workshops::resolve(&document, tracks, lessons, &self.index, &mut self.cache.values);
+        let (workshops, links) = resolve::workshops::resolve(
+            &document,
+            tracks,
+            lessons,
+            &self.index,
+            self.folder.files,
+            &mut self.cache.values,
+        );
         checks::unsupported_blocks::check_workshops(&document.body);
         self.links.push(links);
         workshops

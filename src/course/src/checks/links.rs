@@ -1,7 +1,10 @@
 //! Checks that each link to an anchor or to a lab's moment has a target.
 
-use crate::problem::{Diagnostics, Location, ProblemKind, suggest};
+use crate::problem::{Diagnostics, Location, ProblemKind, Suggestion};
 use crate::resolve::links::{AnchorKind, AnchorLink, PageLinks};
+
+/// Each broken link is compared with this many anchors at most, which keeps the time linear.
+const CANDIDATES_MAX: usize = 200;
 
 pub(crate) fn check(pages: &[PageLinks], diagnostics: &Diagnostics) {
     for page in pages {
@@ -16,8 +19,13 @@ pub(crate) fn check(pages: &[PageLinks], diagnostics: &Diagnostics) {
 
 fn check_link(link: &AnchorLink, target: &PageLinks, location: Location<'_>) {
     let Some(anchor) = target.anchors.get(&link.anchor) else {
-        let help = suggest(&link.anchor, target.anchors.keys().map(String::as_str));
-        location.error(format!("there is no heading or lab `#{}` in {}", link.anchor, target.id), help);
+        let message = format!("there is no heading or lab `#{}` in {}", link.anchor, target.id);
+        let suggestion = Suggestion::new(&link.anchor, target.anchors.keys().take(CANDIDATES_MAX));
+        if link.has_own_syntax {
+            location.error(message, suggestion.to_string());
+        } else {
+            location.advise(message, suggestion.or_hint("correct the link, or remove it").to_string());
+        }
         return;
     };
     let Some(at) = link.moment else { return };

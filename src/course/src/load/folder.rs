@@ -3,6 +3,7 @@
 use std::fs;
 use std::path::Path;
 
+use super::file_store::FileStore;
 use super::stock::{Stock, list_dir};
 use super::text_file;
 use crate::problem::Diagnostics;
@@ -14,6 +15,7 @@ const FILE_BYTES_MAX: u64 = 1 << 20;
 pub(crate) struct Folder<'a> {
     pub(crate) dir: &'a Path,
     pub(crate) stock: &'a Stock,
+    pub(crate) files: &'a FileStore,
     pub(crate) diagnostics: &'a Diagnostics,
 }
 
@@ -53,6 +55,7 @@ pub(crate) struct FrozenFile {
 
 impl<'a> Folder<'a> {
     pub(crate) fn find_local(&self, path: &str) -> Option<FilePath> {
+        self.files.watch(path);
         self.dir.join(path).exists().then(|| FilePath::Local(path.to_owned()))
     }
 
@@ -63,7 +66,7 @@ impl<'a> Folder<'a> {
     /// Loads a file, or reports why it can't be read.
     pub(crate) fn load(&self, path: &FilePath) -> Option<LoadedFile<'a>> {
         let (name, text) = match path {
-            FilePath::Local(path) => (self.display_name(path), self.read_local(path)?),
+            FilePath::Local(path) => (self.display_name(path), self.read_confined(path)?),
             FilePath::Stock(path) => (format!("(stock) {path}"), self.stock.file(path)?.to_owned()),
         };
         Some(LoadedFile { name, text, diagnostics: self.diagnostics })
@@ -101,6 +104,21 @@ impl<'a> Folder<'a> {
             }
         }
         files
+    }
+
+    /// Any text is valid Markdown, so a symbolic link could publish any file of the machine. Only files that were written
+    /// for Cutset may be linked in from elsewhere.
+    fn read_confined(&self, path: &str) -> Option<String> {
+        self.files.watch(path);
+        let text = self.read_local(path)?;
+        let is_for_cutset = path.ends_with(".toml")
+            || text.trim_start().starts_with("+++")
+            || (path.starts_with("frames/") && text.contains("```lab"));
+        if !is_for_cutset && self.files.escapes(path) {
+            let message = "this leads out of the course's folder, or to a hidden file";
+            return self.diagnostics.at_file(&self.display_name(path)).fail(message, "put a copy of the file here");
+        }
+        Some(text)
     }
 
     fn read_local(&self, path: &str) -> Option<String> {

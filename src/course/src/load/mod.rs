@@ -1,8 +1,19 @@
-//! Stage 1: finds files and decodes them to text. No other stage touches the file system.
+//! Stage 1: finds files, and decodes them to text or prepares them for publishing.
+//!
+//! No other stage touches the file system.
 
+mod attachment;
+mod file_store;
 mod folder;
+pub(crate) mod picture;
+mod refusal;
+mod source_files;
 mod stock;
+mod svg;
 pub mod text_file;
 
+pub(crate) use file_store::{FileCache, FileResult, FileStore};
 pub(crate) use folder::{FilePath, Folder};
+pub(crate) use refusal::Refusal;
+pub use source_files::SourceFiles;
 pub use stock::Stock;

@@ -1,8 +1,10 @@
 //! Stage 2: turns the text of one file into a syntax tree and specs. It knows no other file, and runs no lab.
 
+pub(crate) mod address;
 pub(crate) mod arithmetic;
 pub(crate) mod attack;
 pub(crate) mod control;
+pub(crate) mod css;
 pub(crate) mod document;
 pub(crate) mod fenced;
 pub(crate) mod id;

@@ -91,8 +91,13 @@ impl Catalog {
             let path = lesson.file.is_some().then(|| lesson.path());
             (lesson.id.clone(), IndexedLesson { number: lesson.number, path })
         });
+        let lesson_files = self.lessons.iter().filter_map(|lesson| match &lesson.file {
+            Some(FilePath::Local(path)) => Some((lesson.id.clone(), path.clone())),
+            _ => None,
+        });
         CourseIndex {
             lessons: lessons.collect(),
+            lesson_files: lesson_files.collect(),
             omitted_titles: self.omitted_lessons().map(|lesson| (lesson.id.clone(), lesson.title.clone())).collect(),
             terms: Vec::new(),
             is_remix: self.is_remix(),

@@ -5,6 +5,7 @@ use super::links::{Linker, PageId, PageLinks};
 use super::page;
 use super::plain_text::plain_text;
 use super::values::ValueCache;
+use crate::load::FileStore;
 use crate::parse::document::Document;
 use crate::parse::spec::course::CourseSpec;
 use crate::parse::spec::front_matter::HomeSpec;
@@ -15,9 +16,10 @@ use crate::types::{Home, Origin, Page};
 pub(crate) fn resolve(
     document: &Document<'_, HomeSpec>,
     index: &CourseIndex,
+    files: &FileStore,
     cache: &mut ValueCache,
 ) -> (Option<Home>, PageLinks) {
-    let mut linker = Linker::new(PageId::Home, document.body.source.location.file, index);
+    let mut linker = Linker::new(PageId::Home, document.body.source.location.file, index).with_files(files);
     let page = page::resolve(&document.body, &mut linker, cache);
     let home = document.front_matter.as_ref().map(|Parsed { toml, spec }| Home {
         title: plain_text(toml.field_by_key("title", &spec.title)),

@@ -11,6 +11,8 @@ use crate::types::Term;
 pub(crate) struct CourseIndex {
     /// By id.
     pub(crate) lessons: BTreeMap<String, IndexedLesson>,
+    /// The paths of the local lessons' files within the course's folder, by id.
+    pub(crate) lesson_files: BTreeMap<String, String>,
     /// The titles of the stock lessons that the course omits, by id. Referring to one is not an error.
     pub(crate) omitted_titles: BTreeMap<String, String>,
     pub(crate) terms: Vec<Term>,

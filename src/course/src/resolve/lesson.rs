@@ -7,6 +7,7 @@ use super::page;
 use super::plain_text::plain_text;
 use super::prose::render_inline;
 use super::values::ValueCache;
+use crate::load::FileStore;
 use crate::parse::document::{Body, Document};
 use crate::parse::numbers;
 use crate::parse::spec::front_matter::{IncidentSpec, LessonSpec, SourceSpec};
@@ -25,10 +26,11 @@ pub(crate) fn resolve(
     document: &Document<'_, LessonSpec>,
     listed: &ListedLesson,
     index: &CourseIndex,
+    files: &FileStore,
     cache: &mut ValueCache,
 ) -> ResolvedLesson {
     let body = &document.body;
-    let mut linker = Linker::new(PageId::Lesson(listed.id.clone()), body.source.location.file, index);
+    let mut linker = Linker::new(PageId::Lesson(listed.id.clone()), body.source.location.file, index).with_files(files);
     let mut page = page::resolve(body, &mut linker, cache);
     page.origin = listed.origin(index);
 

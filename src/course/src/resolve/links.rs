@@ -3,16 +3,20 @@
 //! A page can't see another page's anchors. So each page records its anchors and its links, to be matched up later.
 
 use core::fmt;
-use std::borrow::Cow;
 use std::collections::BTreeMap;
+use std::sync::Arc;
 
-use percent_encoding::percent_decode_str;
 use sim::{Span, Time};
 
 use super::index::CourseIndex;
+use crate::load::{FileResult, FileStore, Refusal};
+use crate::parse::address::{self, encode_fragment, is_external, percent_decode};
 use crate::problem::ProblemKind;
 use crate::snippet::Snippet;
-use crate::types::{Course, Page};
+use crate::types::{Course, Page, PublishedFile};
+
+const HOME_FILE: &str = "home.md";
+const WORKSHOPS_FILE: &str = "workshops.md";
 
 #[derive(Clone, Debug)]
 pub(crate) struct PageLinks {
@@ -22,9 +26,13 @@ pub(crate) struct PageLinks {
     pub(crate) outgoing: Vec<AnchorLink>,
     /// The targets of `site:` links, relative to the site's root.
     pub(crate) site_paths: Vec<String>,
+    /// The outcome for each path that the page asked for. A cached page is valid while these stay the same.
+    /// They are in reading order, which decides which files fit into the total limit.
+    pub(crate) requested_files: Vec<(String, FileResult)>,
+    pub(crate) published_files: Vec<Arc<PublishedFile>>,
 }
 
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) enum PageId {
     Home,
     Glossary,
@@ -67,12 +75,17 @@ pub(crate) struct AnchorLink {
     pub(crate) anchor: String,
     /// The time in a link to a lab, as in `#two-leaders@1674ms`.
     pub(crate) moment: Option<Time>,
+    /// Whether it is a `lesson:` link or has a moment. A missing anchor is then an error instead of a warning.
+    pub(crate) has_own_syntax: bool,
+    /// The link's URL without its fragment; empty within a page.
+    pub(super) page_url: String,
 }
 
 /// Resolves and records the links of one page.
 pub(crate) struct Linker<'a> {
     pub(super) index: &'a CourseIndex,
     pub(super) links: PageLinks,
+    files: Option<&'a FileStore>,
 }
 
 impl<'a> Linker<'a> {
@@ -83,8 +96,15 @@ impl<'a> Linker<'a> {
             anchors: BTreeMap::new(),
             outgoing: Vec::new(),
             site_paths: Vec::new(),
+            requested_files: Vec::new(),
+            published_files: Vec::new(),
         };
-        Self { index, links }
+        Self { index, links, files: None }
+    }
+
+    /// Allows pictures and attachments.
+    pub(super) fn with_files(self, files: &'a FileStore) -> Self {
+        Self { files: Some(files), ..self }
     }
 
     /// Returns the page's number, if it is a lesson.
@@ -108,40 +128,106 @@ impl<'a> Linker<'a> {
         }
     }
 
-    /// Returns the URL for a link's address, or reports why there is none.
+    /// Returns the URL for a link's address, or reports why there is none. The label is then shown without a link.
     pub(super) fn resolve(&mut self, address: Snippet<'_>) -> Option<String> {
-        let Snippet { text, location } = address;
-        if is_external(text) {
+        let text = address.text.trim();
+        if text.starts_with("//") {
+            Some(format!("https:{text}"))
+        } else if is_external(text) {
             Some(text.to_owned())
-        } else if let Some(fragment) = text.strip_prefix('#') {
-            self.resolve_fragment(self.links.id.clone(), address.with_text(fragment))
+        } else if text.is_empty() || text == "#" {
+            Some("#".to_owned())
+        } else if text.starts_with('#') {
+            self.link_to_page(self.links.id.clone(), address.with_text(text))
         } else if let Some(target) = text.strip_prefix("lesson:") {
-            self.resolve_lesson(address.with_text(target))
+            let id = target.split('#').next().unwrap_or_default();
+            self.index.look_up_path(address.with_text(id))?;
+            self.link_to_page(PageId::Lesson(id.to_owned()), address.with_text(text))
         } else if let Some(path) = text.strip_prefix("site:") {
-            self.links.site_paths.push(path.to_owned());
-            // The site generator checks these, once all of its pages exist.
-            Some(relative_url(self.page_path(), path))
-        } else if let Some(id) = text.rsplit('/').next().and_then(|name| name.strip_suffix(".md")) {
-            location.fail(format!("`{text}` is a file"), format!("link to the lesson by its id: lesson:{id}"))
-        } else {
-            let help = "write https://…, lesson:<id>, term:<id>, site:<address> or #<heading>; \
+            self.resolve_site_path(address.with_text(path))
+        } else if let Some(scheme) = address::scheme(text) {
+            let help = "write https://…, a file's path, lesson:<id>, term:<id>, site:<address> or #<heading>; \
                         set:, do: and play: are for labs";
-            location.fail(format!("`{text}` is not a supported link"), help)
+            address.location.advise(format!("links that start with `{scheme}:` aren't supported"), help);
+            None
+        } else if let Some(page) = self.find_page_by_file(text) {
+            self.link_to_page(page, address.with_text(text))
+        } else {
+            let file = self.load(text);
+            self.link_to_file(file, address.with_text(text))
         }
     }
 
-    /// Resolves `id` or `id#fragment`.
-    fn resolve_lesson(&mut self, target: Snippet<'_>) -> Option<String> {
-        let (id, fragment) = target.text.split_once('#').unwrap_or((target.text, ""));
-        let mut url = relative_url(self.page_path(), self.index.look_up_path(target.with_text(id))?);
-        if !fragment.is_empty() {
-            url += &self.resolve_fragment(PageId::Lesson(id.to_owned()), target.with_text(fragment))?;
-        }
-        Some(url)
+    /// Loads the file that an address on this page refers to.
+    pub(super) fn load(&mut self, address: &str) -> FileResult {
+        let path = address::to_path(address, self.source_path()).ok_or(Refusal::Outside)?;
+        let result = self.files.ok_or(Refusal::NotOnAPage)?.get(&path);
+        self.links.requested_files.push((path, result.clone()));
+        result
     }
 
-    /// Resolves `anchor` or `lab@1674ms` to a URL fragment, including its `#`.
-    fn resolve_fragment(&mut self, page: PageId, fragment: Snippet<'_>) -> Option<String> {
+    /// Adds a file to the site, and returns its URL.
+    pub(super) fn publish(&mut self, file: Arc<PublishedFile>) -> Result<String, Refusal> {
+        if self.files.is_none() {
+            return Err(Refusal::NotOnAPage);
+        }
+        let url = self.url_to(&file.url());
+        self.links.published_files.push(file);
+        Ok(url)
+    }
+
+    fn link_to_file(&mut self, file: FileResult, address: Snippet<'_>) -> Option<String> {
+        let url = file.and_then(|file| self.publish(file)).inspect_err(|refusal| refusal.warn(address)).ok()?;
+        // A fragment can choose a PDF's page.
+        Some(match address::fragment(address.text) {
+            "" => url,
+            fragment => url + &encode_fragment(&percent_decode(fragment)),
+        })
+    }
+
+    /// Resolves a path to a file in the course's folder if there is one, and otherwise to a part of the site.
+    fn resolve_site_path(&mut self, path: Snippet<'_>) -> Option<String> {
+        if path.text.contains('.') && !path.text.contains(".html") {
+            for candidate in [&format!("/{}", path.text), path.text] {
+                match self.load(candidate) {
+                    Err(Refusal::Missing | Refusal::Folder | Refusal::NotOnAPage) => {}
+                    file => return self.link_to_file(file, path),
+                }
+            }
+        }
+        self.links.site_paths.push(path.text.to_owned());
+        // The site generator checks these, once all of its pages exist.
+        Some(self.url_to(path.text))
+    }
+
+    /// Finds the page that is made from a file or from a folder's README. As in a wiki, `.md` can be left out.
+    fn find_page_by_file(&mut self, address: &str) -> Option<PageId> {
+        let path = address::to_path(address, self.source_path())?;
+        let index = self.index;
+        let find_lesson = |matches: &dyn Fn(&str) -> bool| {
+            index.lesson_files.iter().find(|(_, file)| matches(file)).map(|(id, _)| PageId::Lesson(id.clone()))
+        };
+        let lesson = find_lesson(&|file| file == path).or_else(|| find_lesson(&|file| is_readme_of(&path, file)));
+        if lesson.is_some() {
+            return lesson;
+        }
+        match (path.as_str(), self.load(address)) {
+            ("", _) | (HOME_FILE, Err(Refusal::UnlistedPage)) => Some(PageId::Home),
+            (WORKSHOPS_FILE, Err(Refusal::UnlistedPage)) => Some(PageId::Workshops),
+            (_, Err(Refusal::Missing | Refusal::Folder)) => {
+                find_lesson(&|file| file.strip_suffix(".md") == Some(&path))
+            }
+            _ => None,
+        }
+    }
+
+    /// Returns a page's URL with the address's fragment, which is `anchor` or `lab@1674ms`.
+    fn link_to_page(&mut self, page: PageId, address: Snippet<'_>) -> Option<String> {
+        let page_url = self.url_to(self.site_path(&page));
+        let fragment = address.with_text(address::fragment(address.text));
+        if fragment.text.is_empty() {
+            return Some(page_url);
+        }
         let decoded = percent_decode(fragment.text);
         let (anchor, moment) = match decoded.split_once('@') {
             None => (decoded.as_ref(), None),
@@ -153,15 +239,37 @@ impl<'a> Linker<'a> {
                 (lab, Some(Time(span.0)))
             }
         };
-        self.links.outgoing.push(AnchorLink { line: fragment.location.line, page, anchor: anchor.to_owned(), moment });
-        Some(match moment {
-            Some(at) => format!("#{}", labs::share_link::fragment_for_time(anchor, at)),
-            None => format!("#{anchor}"),
-        })
+        let url = match moment {
+            Some(at) => format!("{page_url}#{}", labs::share_link::fragment_for_time(anchor, at)),
+            None => format!("{page_url}{}", encode_fragment(anchor)),
+        };
+        self.links.outgoing.push(AnchorLink {
+            line: fragment.location.line,
+            page,
+            anchor: anchor.to_owned(),
+            moment,
+            has_own_syntax: moment.is_some() || address.text.starts_with("lesson:"),
+            page_url,
+        });
+        Some(url)
     }
 
-    fn page_path(&self) -> &'a str {
+    fn url_to(&self, site_path: &str) -> String {
+        relative_url(self.site_path(&self.links.id), site_path)
+    }
+
+    /// Returns the path of this page's file within the course's folder.
+    fn source_path(&self) -> &'a str {
         match &self.links.id {
+            PageId::Home => HOME_FILE,
+            PageId::Glossary => "",
+            PageId::Workshops => WORKSHOPS_FILE,
+            PageId::Lesson(id) => self.index.lesson_files.get(id).map_or("", String::as_str),
+        }
+    }
+
+    fn site_path(&self, page: &PageId) -> &'a str {
+        match page {
             PageId::Home => "",
             PageId::Glossary => "glossary/",
             PageId::Workshops => "workshops/",
@@ -194,8 +302,9 @@ fn find_page<'a>(course: &'a mut Course, id: &PageId) -> Option<&'a mut Page> {
     }
 }
 
-pub(super) fn is_external(address: &str) -> bool {
-    ["https://", "http://", "mailto:"].iter().any(|scheme| address.starts_with(scheme))
+fn is_readme_of(folder: &str, file: &str) -> bool {
+    let (parent, name) = file.rsplit_once('/').unwrap_or(("", file));
+    parent == folder && ["readme.md", "index.md"].contains(&name.to_lowercase().as_str())
 }
 
 /// Returns the URL that leads from one page to another, given their paths relative to the site's root.
@@ -206,11 +315,6 @@ fn relative_url(from: &str, to: &str) -> String {
     "../".repeat(from.matches('/').count()) + to
 }
 
-/// Decodes a fragment that was copied from a browser's address bar.
-fn percent_decode(fragment: &str) -> Cow<'_, str> {
-    percent_decode_str(fragment).decode_utf8().unwrap_or(Cow::Borrowed(fragment))
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
@@ -219,10 +323,5 @@ mod tests {
     fn urls_lead_to_and_from_the_home_page() {
         assert_eq!(relative_url("", "scaling/there/"), "scaling/there/");
         assert_eq!(relative_url("scaling/there/", ""), "../../");
-    }
-
-    #[test]
-    fn invalid_percent_escapes_are_left_alone() {
-        assert_eq!(["50%", "%zz%C3", "%ff"].map(percent_decode), ["50%", "%zz%C3", "%ff"]);
     }
 }

@@ -5,6 +5,7 @@ use super::links::{Linker, PageId, PageLinks};
 use super::plain_text::plain_text;
 use super::values::ValueCache;
 use super::{page, tracks};
+use crate::load::FileStore;
 use crate::parse::document::Document;
 use crate::parse::spec::front_matter::WorkshopsSpec;
 use crate::parse::toml_text::Parsed;
@@ -16,10 +17,11 @@ pub(crate) fn resolve(
     manifest_tracks: Vec<Track>,
     lessons: &[&Lesson],
     index: &CourseIndex,
+    files: &FileStore,
     cache: &mut ValueCache,
 ) -> (Option<Workshops>, PageLinks) {
     let location = document.body.source.location;
-    let mut linker = Linker::new(PageId::Workshops, location.file, index);
+    let mut linker = Linker::new(PageId::Workshops, location.file, index).with_files(files);
     let page = page::resolve(&document.body, &mut linker, cache);
     if !page.has_section("tracks") {
         location.error("the page has no section for the tracks", "write `## Tracks {#tracks}` where they belong");

@@ -1,5 +1,6 @@
 //! A course and its table of contents.
 
+use super::files::CourseFiles;
 use super::glossary::Term;
 use super::lab::LabBlock;
 use super::lesson::Lesson;
@@ -26,6 +27,7 @@ pub struct Course {
     /// Sorted by edition, oldest first.
     pub frozen_labs: Vec<FrozenLabs>,
     pub repairs: Vec<Repair>,
+    pub files: CourseFiles,
     /// Problems that don't stop the course from working. [`crate::teaching_warnings`] includes them.
     pub warnings: Vec<Problem>,
 }

@@ -5,6 +5,7 @@
 
 mod blocks;
 mod course;
+mod files;
 mod glossary;
 mod lab;
 mod lesson;
@@ -16,6 +17,7 @@ mod workshops;
 
 pub use blocks::{Block, HistoryBlock, Prediction, Recall, SpeakerNotes};
 pub use course::{Course, Entry, FrozenLabs, Home, Part, Redirect};
+pub use files::{CourseFiles, Dimensions, PublishedFile};
 pub use glossary::Term;
 pub use lab::{AttackClaim, ExpectedOutcome, LabBlock, Prevention, SolutionWhy};
 pub use lesson::{Incident, Lesson, Meta, Source};

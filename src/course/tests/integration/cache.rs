@@ -26,9 +26,9 @@ fn a_cached_read_follows_every_edit() {
         ("glossary.toml", "Enough nodes.", "Enough machines.", true),
         (manifest, "title = \"Leaders\"", "title = \"Chiefs\"", false),
         (manifest, "title = \"Chiefs\"", "title = \"Leaders\"", true),
-        (lesson, "decides.", "decides [here](#nowhere).", false),
+        (lesson, "decides.", "decides [here](lesson:leaders#nowhere).", false),
         (manifest, "One lesson.", "Only one lesson.", false),
-        (lesson, "[here](#nowhere)", "{{2 *}}", false),
+        (lesson, "[here](lesson:leaders#nowhere)", "{{2 *}}", false),
         (lesson, "{{2 *}}", "{{split 6s leaders}}", true),
         (lesson, "\ntime = \"3s\"", "\ntime = \"9s\"", true),
     ] {

@@ -5,6 +5,7 @@ mod blame;
 mod cache;
 mod common;
 mod experiments;
+mod files;
 mod golden;
 mod headlines;
 mod instructions;

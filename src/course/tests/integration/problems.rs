@@ -660,13 +660,8 @@ fn broken_links_are_rejected() {
     );
     assert_error(
         "Some prose.",
-        "See [it](#frist).",
+        "See [it](lesson:electing#frist).",
         "agreement/electing.md:16: there is no heading or lab `#frist` in lesson `electing`; did you mean `first`?",
-    );
-    assert_error(
-        "Some prose.",
-        "See [it](../x.html).",
-        "agreement/electing.md:16: `../x.html` is not a supported link; write https://…, lesson:<id>, term:<id>, site:<address> or #<heading>; set:, do: and play: are for labs",
     );
 }
 
@@ -676,11 +671,6 @@ fn unsupported_markdown_is_rejected() {
         "Some prose.",
         "## Next {#a\"onclick=x}",
         "agreement/electing.md:16: `a\"onclick=x` is not a valid id; use letters, digits and hyphens",
-    );
-    assert_error(
-        "Some prose.",
-        "![x](y.png)",
-        "agreement/electing.md:16: lessons can't contain images; show it in a lab, or describe it",
     );
     assert_error(
         "Some prose.",
@@ -730,8 +720,10 @@ fn the_manifest_and_the_front_matter_must_agree() {
 
 #[test]
 fn all_errors_are_reported_at_once() {
-    let lesson =
-        LESSON.replace("latency", "latncy").replace("minutes = 6", "minuts = 3").replace("Some prose.", "![x](y)");
+    let lesson = LESSON
+        .replace("latency", "latncy")
+        .replace("minutes = 6", "minuts = 3")
+        .replace("Some prose.", "[x](lesson:y)");
     assert_eq!(read(&manifest(), &lesson).unwrap_err().lines().count(), 3);
 }
 

@@ -16,6 +16,8 @@ pub(crate) struct CourseSpec {
     pub(crate) lessons: Vec<Spanned<String>>,
     #[serde(default)]
     pub(crate) part: Vec<PartSpec>,
+    pub(crate) logo: Option<Spanned<String>>,
+    pub(crate) stylesheet: Option<Spanned<String>>,
     #[serde(default)]
     pub(crate) track: Vec<TrackSpec>,
     #[serde(default)]

@@ -1,8 +1,9 @@
-//! Renders Markdown as HTML. This decides what a page can contain: raw HTML is escaped, and images are rejected.
+//! Renders Markdown as HTML. This decides what a page can contain: raw HTML is escaped.
 
 mod footnotes;
 mod headings;
 mod html;
+mod images;
 mod renderer;
 mod terms;
 

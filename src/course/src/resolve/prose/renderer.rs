@@ -5,7 +5,9 @@ use pulldown_cmark::{BlockQuoteKind, CodeBlockKind, Event, LinkType, Tag, TagEnd
 use super::footnotes::{self, Footnotes};
 use super::headings::Heading;
 use super::html::{ESCAPED_BRACE, HtmlBuilder, escape_attribute, escape_text};
+use super::images::{self, Image};
 use super::terms;
+use crate::parse::address::is_external;
 use crate::parse::control::is_control;
 use crate::parse::document::Footnote;
 use crate::parse::fenced::BlockKind;
@@ -13,7 +15,7 @@ use crate::parse::markdown::{Token, is_comment, single_paragraph, strip_markup, 
 use crate::problem::{Markup, ProblemKind};
 use crate::resolve::controls::{self, Control};
 use crate::resolve::figures::Figures;
-use crate::resolve::links::{Linker, is_external};
+use crate::resolve::links::Linker;
 use crate::snippet::Snippet;
 use crate::types::Page;
 
@@ -43,7 +45,11 @@ impl<'a> Renderer<'_, 'a> {
     }
 
     pub(super) fn render(&mut self, tokens: &[Token<'_>]) -> String {
-        let mut cursor = Cursor { rest: tokens, consumed_bytes: 0, output: HtmlBuilder::default() };
+        self.render_within(tokens, false)
+    }
+
+    fn render_within(&mut self, tokens: &[Token<'_>], is_in_link: bool) -> String {
+        let mut cursor = Cursor { rest: tokens, is_in_link, consumed_bytes: 0, output: HtmlBuilder::default() };
         while let Some(token) = cursor.rest.split_off_first() {
             self.render_token(token, &mut cursor);
         }
@@ -115,7 +121,12 @@ impl<'a> Renderer<'_, 'a> {
                 };
                 cursor.output.push_raw(html);
             }
-            Tag::Image { .. } => location.error("lessons can't contain images", "show it in a lab, or describe it"),
+            Tag::Image { dest_url, title, .. } => {
+                let alt = &strip_markup(cursor.take_content());
+                let source = Snippet::new(dest_url, location);
+                let image = Image { source, alt, title, width: None, height: None, is_in_link: cursor.is_in_link };
+                cursor.output.push_raw(images::render(&image, self.linker));
+            }
             Tag::CodeBlock(kind) => {
                 if let CodeBlockKind::Fenced(name) = kind
                     && name.parse::<BlockKind>().is_ok()
@@ -147,7 +158,7 @@ impl<'a> Renderer<'_, 'a> {
 
     /// Renders an ordinary link. In a link to a lesson, the `#` of `lesson #` becomes that lesson's number.
     fn render_link(&mut self, address: Snippet<'_>, content: &[Token<'_>]) -> String {
-        let mut label = self.render(content);
+        let mut label = self.render_within(content, true);
         if let Some(id) = address.text.strip_prefix("lesson:").and_then(|target| target.split('#').next()) {
             if let Some(title) = self.linker.index.omitted_titles.get(id) {
                 // An omitted lesson has neither a page nor a number.
@@ -160,7 +171,8 @@ impl<'a> Renderer<'_, 'a> {
                 }
             }
         }
-        let href = escape_attribute(&self.linker.resolve(address).unwrap_or_default());
+        let Some(url) = self.linker.resolve(address) else { return label };
+        let href = escape_attribute(&url);
         let rel = if is_external(address.text) { r#" rel="noopener""# } else { "" };
         format!(r#"<a href="{href}"{rel}>{label}</a>"#)
     }
@@ -201,6 +213,7 @@ impl<'a> Renderer<'_, 'a> {
 /// The progress through one list of tokens.
 struct Cursor<'t> {
     rest: &'t [Token<'t>],
+    is_in_link: bool,
     /// The length of the next text's prefix that has already been written.
     consumed_bytes: usize,
     output: HtmlBuilder<'t>,

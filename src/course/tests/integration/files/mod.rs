@@ -1,0 +1,7 @@
+//! Links to files, pictures, attachments, and a course's logo and stylesheet.
+
+mod branding;
+mod fixture;
+mod links;
+mod pictures;
+mod publishing;
