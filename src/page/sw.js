@@ -31,8 +31,9 @@ const tell = async path => {
 const fetched = async path => {
   const proof = kept.files[path];
   // Proxies and development servers add to pages, so a page says itself which it is. Some press pictures anew.
+  // Git and web hosts also change the line endings and encodings of an author's files, whose names carry a digest anyway.
   const isPage = proof.length === 16;
-  const isSealed = !isPage && !path.endsWith('.png');
+  const isSealed = !isPage && !path.endsWith('.png') && !path.startsWith('files/v-');
   const answer = await fetch(new URL(path, base), {
     integrity: isSealed ? `sha256-${proof}` : '',
     cache: isLasting(path) ? 'default' : 'no-cache',

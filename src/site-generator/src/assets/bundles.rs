@@ -32,7 +32,10 @@ impl Bundle {
     }
 }
 
-pub(crate) const ALL: [Bundle; 7] = [ROOM, PROJECTOR, PLAYGROUND, FILE_DROP, EMBED, WORKSHEET, ATTACK];
+pub(crate) const ALL: [Bundle; 8] = [ROOM, PROJECTOR, PLAYGROUND, FILE_DROP, EMBED, WORKSHEET, ATTACK, PICTURES];
+
+/// Styles a course's pictures and its logo.
+pub(crate) const PICTURES: Bundle = Bundle { name: "pictures", scripts: &[], styles: &[("pictures.css", "page")] };
 
 /// Connects the presenter, the projector and the participants of a room.
 pub(crate) const ROOM: Bundle = Bundle {

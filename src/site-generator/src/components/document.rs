@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use maud::{DOCTYPE, Markup, html};
 
 use super::context::Context;
-use super::icons;
+use super::{branding, icons};
 use crate::assets::bundles;
 use crate::paths;
 use crate::urls::SiteUrl;
@@ -75,6 +75,7 @@ pub(crate) fn render(context: &Context, page: &PageMeta, body: &Markup) -> Strin
                 link rel="stylesheet" href=(links.to(&assets.style_css));
                 @if page.lesson_id.is_none() { link rel="stylesheet" href=(links.to(&assets.pages_css)); }
                 link rel="stylesheet" href=(links.to(&assets.print_css)) media="print";
+                (branding::stylesheets(context))
                 meta name="description" content=(page.description);
                 meta name="theme-color" media="(prefers-color-scheme: light)" content="#F6F4EF";
                 meta name="theme-color" media="(prefers-color-scheme: dark)" content="#0E141B";
@@ -87,8 +88,7 @@ pub(crate) fn render(context: &Context, page: &PageMeta, body: &Markup) -> Strin
                 }
                 @if context.path == paths::NOT_FOUND { meta name="base" content=(url.base_path()); }
                 (link_preview_tags(context, page))
-                link rel="icon" href=(links.to("favicon.svg")) type="image/svg+xml";
-                link rel="icon" href=(links.to("icons/icon-32.png")) sizes="32x32" type="image/png";
+                (branding::favicons(context))
                 link rel="apple-touch-icon" href=(links.to("icons/icon-180.png"));
                 link rel="manifest" href=(links.to("manifest.webmanifest"));
                 @if needs_wasm {

@@ -1,5 +1,6 @@
 //! The markup and helpers that several pages share.
 
+pub(crate) mod branding;
 pub(crate) mod context;
 pub(crate) mod document;
 pub(crate) mod format;

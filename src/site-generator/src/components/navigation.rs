@@ -2,6 +2,7 @@
 
 use maud::{Markup, html};
 
+use super::branding;
 use super::context::Context;
 use super::icons::icon;
 use crate::assets::Assets;
@@ -31,7 +32,7 @@ pub(crate) fn wordmark(context: &Context) -> Markup {
                 span aria-hidden="true" { "Cut" } span.cut-b aria-hidden="true" { "set" }
             }
         } @else {
-            a.wordmark.is-own href=(home) title=(title) { span { (title) } span.vh { ", home" } }
+            a.wordmark.is-own href=(home) title=(title) { span { (title) } span.vh { ", home" } (branding::logo(context)) }
         }
     }
 }

@@ -104,13 +104,15 @@ fn is_same_outside_lessons(old: &Course, new: &Course) -> bool {
             redirects: moved,
             frozen_labs: frozen,
             repairs,
+            files,
             warnings: _,
         } = course;
         let parts: Vec<_> = parts
             .iter()
             .map(|part| (&part.id, &part.title, &part.blurb, part.entries.iter().map(entry_fields).collect::<Vec<_>>()))
             .collect();
-        (title, promise, parts, home, workshops, glossary, routes, moved, frozen, repairs.is_empty())
+        let branding = (&files.logo, &files.stylesheet, files.has_pictures());
+        (title, promise, parts, home, workshops, glossary, routes, moved, frozen, repairs.is_empty(), branding)
     }
     shared_fields(old) == shared_fields(new)
 }

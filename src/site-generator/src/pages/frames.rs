@@ -11,6 +11,7 @@ use maud::{DOCTYPE, Markup, PreEscaped, html};
 use super::{playground, redirect};
 use crate::assets::bundles;
 use crate::blocks::figure;
+use crate::components::branding;
 use crate::components::context::Context;
 use crate::components::document;
 use crate::components::icons::icon;
@@ -200,6 +201,7 @@ fn frame_document(
                 meta name="color-scheme" content="light dark";
                 link rel="stylesheet" href=(links.to(&assets.style_css));
                 link rel="stylesheet" href=(context.bundle_url(&bundles::EMBED, "embed.css"));
+                (branding::stylesheets(context))
                 // Modules run in this order, so `frame.js` can override the controls and choose the run before
                 // `boot.js` starts the lab.
                 script type="module" src=(context.bundle_url(&bundles::EMBED, "prose-controls.js")) {}
@@ -207,7 +209,11 @@ fn frame_document(
                 script type="module" src=(links.to(&assets.boot_js)) {}
                 script type="module" src=(context.bundle_url(&bundles::EMBED, "lab-errors.js")) {}
                 script src=(context.bundle_url(&bundles::EMBED, "theme.js")) {}
-                link rel="icon" href=(links.to("favicon.svg")) type="image/svg+xml";
+                @if let Some(logo) = &course.files.logo {
+                    link rel="icon" href=(links.to(&logo.url()));
+                } @else {
+                    link rel="icon" href=(links.to("favicon.svg")) type="image/svg+xml";
+                }
                 (document::wasm_meta_tags(context, chunks))
             }
             body.frame {

@@ -8,6 +8,7 @@ use std::path::Path;
 
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
+use course::PublishedFile;
 use serde::Serialize;
 use sha2::{Digest as _, Sha256};
 
@@ -87,6 +88,9 @@ fn write_workers(out: &Path, active_code: &str) -> Result<(), Error> {
 fn cache_manifest(out: &Path) -> Result<CacheManifest, Error> {
     let mut manifest = CacheManifest::default();
     for path in files::walk(out)? {
+        if is_compressed_copy(&path) {
+            continue;
+        }
         let Some(url) = cached_url(path.strip_prefix(out).unwrap_or(&path)) else { continue };
         let content = files::read_bytes(&path)?;
 
@@ -97,25 +101,31 @@ fn cache_manifest(out: &Path) -> Result<CacheManifest, Error> {
         manifest.bytes.gzip += gzip_size;
         manifest.bytes.plain += plain_size;
 
-        let fingerprint =
-            document::read_content_digest(&content).unwrap_or_else(|| STANDARD.encode(Sha256::digest(&content)));
+        let page_digest = document::read_content_digest(&content).filter(|_| files::has_extension(&path, "html"));
+        let fingerprint = page_digest.unwrap_or_else(|| STANDARD.encode(Sha256::digest(&content)));
         manifest.files.insert(url, fingerprint);
     }
     manifest.version = files::digest(format!("{:?}", manifest.files).as_bytes());
     Ok(manifest)
 }
 
+/// An attachment such as `logs.tar.gz` has no original beside it.
+fn is_compressed_copy(path: &Path) -> bool {
+    let is_attachment = PublishedFile::owns_path(&path.to_string_lossy()) && !path.with_extension("").exists();
+    (files::has_extension(path, "br") || files::has_extension(path, "gz")) && !is_attachment
+}
+
 /// Returns the URL that pages request a file by, or `None` if the file is not cached.
 fn cached_url(relative_path: &Path) -> Option<String> {
     let segments: Vec<_> = relative_path.iter().map(|segment| segment.to_str()).collect::<Option<_>>()?;
     let url = segments.join("/");
-    let is_compressed_copy = url.ends_with(".br") || url.ends_with(".gz");
     let is_hidden = segments.iter().any(|segment| segment.starts_with('.'));
-    if is_compressed_copy || is_hidden || is_online_only(&url) {
+    if is_hidden || is_online_only(&url) {
         return None;
     }
     match url.strip_suffix("index.html") {
         Some(folder) if folder.is_empty() || folder.ends_with('/') => Some(folder.to_owned()),
+        _ if PublishedFile::owns_path(&url) => Some(PublishedFile::url_for(&url)),
         _ => Some(url),
     }
 }
@@ -168,6 +178,14 @@ mod tests {
         let urls: Vec<_> = manifest.files.keys().collect();
         assert_eq!(urls, ["", "404.html", "a/b/", "app-0123456789abcdef.wasm", "fonts/serif.woff2"]);
         assert_eq!(manifest.files["404.html"], "EozDW6r0C6yK5NKTLKbgCTEegnnwPyWOnMg5ZvHVsy4=");
+    }
+
+    #[test]
+    fn attachments_are_cached_under_the_urls_that_pages_use() {
+        let in_folder = |name| format!("files/v-0123456789abcdef/{name}");
+        let site = site(&[&in_folder("a #1.txt"), &in_folder("a #1.txt.gz"), &in_folder("logs.tar.gz")]);
+        let urls: Vec<_> = cache_manifest(site.path()).unwrap().files.into_keys().collect();
+        assert_eq!(urls, ["a%20%231.txt", "logs.tar.gz"].map(in_folder));
     }
 
     #[test]

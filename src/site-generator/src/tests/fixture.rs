@@ -88,6 +88,7 @@ pub(super) fn course() -> Course {
     Course {
         frozen_labs: Vec::new(),
         repairs: Vec::new(),
+        files: course::CourseFiles::default(),
         warnings: Vec::new(),
         title: "Cutset".into(),
         promise: "Learn.".into(),

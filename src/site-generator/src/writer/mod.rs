@@ -1,11 +1,13 @@
 //! Runs the steps that write a site, for the stock course and for a host's alike.
 
+mod author_files;
 mod config;
 mod file_set;
 mod steps;
 
-use course::{Course, ReadCache};
+use course::{Course, ReadCache, SourceFiles};
 
+use self::author_files::AuthorFiles;
 pub use self::config::{AssetSource, BuildInputs, Config, Mode};
 use self::file_set::FileSet;
 use self::steps::{Indexing, Steps, Verification};
@@ -35,6 +37,7 @@ pub struct SiteWriter {
     verifier: Verifier,
     /// A stock site's assets are loaded only once, because we overwrite the home page that names them.
     stock_assets: Option<Assets>,
+    author_files: AuthorFiles,
     page_files: FileSet,
     oembed_files: FileSet,
 }
@@ -66,6 +69,7 @@ impl SiteWriter {
             disk_cache: DiskCache::new(config.build_inputs.cache_folder.as_deref()),
             verifier: Verifier::default(),
             stock_assets: None,
+            author_files: AuthorFiles::default(),
             page_files: FileSet::default(),
             oembed_files: FileSet::default(),
             config,
@@ -76,6 +80,11 @@ impl SiteWriter {
         Course::read_cached(&self.config.course_folder, &self.config.stock, &mut self.read_cache).map_err(Error::Course)
     }
 
+    /// Returns the files that the last [`read_course`](Self::read_course) looked for.
+    pub fn source_files(&self) -> &SourceFiles {
+        self.read_cache.source_files()
+    }
+
     /// Writes the pages and the files they load. The site can be served as soon as this returns.
     pub fn write(&mut self, course: &Course) -> Result<WrittenPages, Error> {
         let mut assets = self.write_static_assets()?;
@@ -83,6 +92,7 @@ impl SiteWriter {
 
         self.render_cache.evict_stale(course, &assets);
         let pages = pages::render_all(course, &assets, &self.config.url, &self.render_cache)?;
+        self.author_files.write(&self.config.out, &course.files, &pages)?;
         if self.steps.verification == Verification::BeforeWriting {
             self.write_oembeds_and_verify(course, &pages)?;
         }
@@ -94,6 +104,7 @@ impl SiteWriter {
         if *asset_source == AssetSource::StockSite {
             stock::set_web_app_name(out, &course.title)?;
         }
+        self.author_files.remove_stale(out)?;
         Ok(WrittenPages { pages, changed_count })
     }
 

@@ -103,17 +103,18 @@ struct Watcher {
 
 impl Watcher {
     /// Polls, which works on every file system, including those that a container or WSL shares with its host.
-    fn watch(&mut self, dir: &Path, mut last_built: Snapshot, stop_signal: &Receiver<()>) {
+    fn watch(&mut self, dir: &Path, snapshot: Snapshot, stop_signal: &Receiver<()>) {
+        let mut last_built = (snapshot, self.writer.source_files().clone());
         let mut previous = last_built.clone();
         while stop_signal.recv_timeout(POLL_INTERVAL) == Err(RecvTimeoutError::Timeout) {
-            let current = take_snapshot(dir);
+            let current = (take_snapshot(dir), self.writer.source_files().refreshed());
             // Editors save in several steps, so wait until two polls agree.
             if current != last_built && current == previous {
-                last_built.clone_from(&current);
                 match self.rebuild() {
                     Ok(()) => output::println("Updated"),
                     Err(error) => self.report(&error),
                 }
+                last_built = (current.0.clone(), self.writer.source_files().clone());
             }
             previous = current;
         }
@@ -180,7 +181,8 @@ fn take_snapshot(dir: &Path) -> Snapshot {
     snapshot
 }
 
-/// A course's files are at most one folder deep, except for `frames/EDITION/LESSON.md`.
+/// Covers the files that are found by listing a folder: those at most one folder deep, and `frames/EDITION/LESSON.md`.
+/// Files that the course names are among the writer's source files.
 fn is_watched(entry: &DirEntry) -> bool {
     let name = entry.file_name().to_string_lossy();
     if name.starts_with('.') {

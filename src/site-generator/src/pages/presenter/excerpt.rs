@@ -7,10 +7,11 @@ use maud::Markup;
 use crate::components::text::{escape, lesson_html};
 use crate::util::html_tokens;
 
-/// Rewrites links that were relative to the lesson's page, which is one folder deeper than the presenter's.
+/// Rewrites URLs that were relative to the lesson's page, which is one folder deeper than the presenter's.
 pub(super) fn rebase_links(html: &str, lesson: &Lesson) -> Markup {
     let link_into_lesson = format!("href=\"../{}#", lesson.path());
-    lesson_html(&html.replace("href=\"../../", "href=\"../").replace("href=\"#", &link_into_lesson))
+    let html = html.replace("href=\"../../", "href=\"../").replace("src=\"../../", "src=\"../");
+    lesson_html(&html.replace("href=\"#", &link_into_lesson))
 }
 
 /// Returns the last paragraph with its emphasis, but without controls, footnote marks and definitions of terms.
@@ -24,7 +25,7 @@ pub(super) fn last_paragraph(html: &str) -> String {
     for token in html_tokenizer::tokens(paragraph) {
         let is_shown = end_tags.iter().all(Option::is_some);
         match token {
-            Token::StartTag(tag) if matches!(&tag.name[..], b"br" | b"input") => {}
+            Token::StartTag(tag) if !html_tokens::needs_end_tag(&tag) => {}
             Token::StartTag(tag) => {
                 let class = html_tokens::attribute(&tag, "class");
                 let (start_tag, end_tag) = match (&tag.name[..], class.as_deref()) {
@@ -56,6 +57,7 @@ mod tests {
         let html = "<p>Earlier.</p><p><em>A</em> &amp; its <button>term</button><span class=\"def\">A <em>word</em>.</span> \
                     wake.<a class=\"ref\">1</a></p><aside><span>A note.</span></aside>";
         assert_eq!(last_paragraph(html), "<em>A</em> &amp; its term wake.");
+        assert_eq!(last_paragraph("<p><em>A<img src=\"a.png\"></em></p>"), "<em>A</em>");
         assert_eq!(last_paragraph("<p>Earlier.</p><h2>Next</h2>"), "");
     }
 }

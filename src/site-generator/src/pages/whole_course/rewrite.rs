@@ -66,7 +66,7 @@ fn write_start_tag(context: &Context, chapter_id: &str, tag: &StartTag<()>, outp
             }
             // All chapters share the page's icons.
             "href" if element == "use" && value.starts_with("#i-") => value,
-            "href" => rewrite_link(context, chapter_id, &value),
+            "href" | "src" => rewrite_link(context, chapter_id, &value),
             _ => match value.strip_prefix("url(#") {
                 Some(rest) => format!("url(#{chapter_id}/{rest}"),
                 None => value,
@@ -78,6 +78,9 @@ fn write_start_tag(context: &Context, chapter_id: &str, tag: &StartTag<()>, outp
 }
 
 fn rewrite_link(context: &Context, chapter_id: &str, href: &str) -> String {
+    if href.is_empty() || href == "#" {
+        return format!("#{chapter_id}");
+    }
     if let Some(id) = href.strip_prefix('#') {
         return format!("#{chapter_id}/{id}");
     }

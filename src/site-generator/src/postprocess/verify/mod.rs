@@ -6,6 +6,9 @@ mod scan;
 use std::collections::BTreeMap;
 use std::path::Path;
 
+use course::PublishedFile;
+use percent_encoding::percent_decode_str;
+
 use self::link_target::LinkTarget;
 use self::scan::PageScan;
 use crate::error::Error;
@@ -60,18 +63,26 @@ impl Site<'_> {
             LinkTarget::AbsolutePath => Err(format!("`{link}` is absolute, so it would break if the site moved")),
             LinkTarget::AboveRoot => Err(format!("`{link}` points outside the site")),
             LinkTarget::File { path, id } => match self.pages.get(path.as_str()) {
-                Some(page) if id.is_empty() || page.ids.contains(id) => Ok(()),
+                Some(page) if id.is_empty() || page.ids.contains(id) || page.ids.contains(&decode(id)) => Ok(()),
                 Some(_) => Err(format!("`{link}` points to an id that {path} does not have")),
-                None if self.out.join(&path).is_file() => Ok(()),
+                None if self.out.join(decode(&path)).is_file() => Ok(()),
                 None => Err(format!("`{link}` is a broken link: there is no {path}")),
             },
         }
     }
 }
 
+fn decode(url: &str) -> String {
+    percent_decode_str(url).decode_utf8_lossy().into_owned()
+}
+
+/// Checks our own stylesheets. The author's were checked when the course was read.
 fn broken_stylesheet_links(out: &Path) -> Result<Vec<String>, Error> {
     let mut errors = Vec::new();
-    for stylesheet in files::walk(out)?.iter().filter(|path| files::has_extension(path, "css")) {
+    for path in
+        files::relative_paths(out)?.iter().filter(|path| path.ends_with(".css") && !PublishedFile::owns_path(path))
+    {
+        let stylesheet = &out.join(path);
         let css = files::read_text(stylesheet)?;
         for argument in css.split("url(").skip(1).filter_map(|rest| rest.split(')').next()) {
             let link = argument.trim_matches(['"', '\'']);

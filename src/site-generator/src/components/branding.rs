@@ -1,0 +1,37 @@
+//! The tags for a course's own logo and stylesheet.
+
+use maud::{Markup, html};
+
+use super::context::Context;
+use crate::assets::bundles;
+
+/// The logo for the header. It needs no description, because the course's title is beside it.
+pub(crate) fn logo(context: &Context) -> Markup {
+    html! {
+        @if let Some(logo) = &context.course.files.logo {
+            img.image.logo src=(context.links.to(&logo.url())) alt=""
+                width=[logo.dimensions.map(|size| size.width)] height=[logo.dimensions.map(|size| size.height)];
+        }
+    }
+}
+
+pub(crate) fn favicons(context: &Context) -> Markup {
+    let links = &context.links;
+    html! {
+        @if let Some(logo) = &context.course.files.logo {
+            link rel="icon" href=(links.to(&logo.url()));
+        } @else {
+            link rel="icon" href=(links.to("favicon.svg")) type="image/svg+xml";
+            link rel="icon" href=(links.to("icons/icon-32.png")) sizes="32x32" type="image/png";
+        }
+    }
+}
+
+/// The last stylesheets of the head. Ours are all in cascade layers, so the course's also overrides those loaded later.
+pub(crate) fn stylesheets(context: &Context) -> Markup {
+    let files = &context.course.files;
+    html! {
+        @if files.has_pictures() { link rel="stylesheet" href=(context.bundle_url(&bundles::PICTURES, "pictures.css")); }
+        @if let Some(stylesheet) = &files.stylesheet { link rel="stylesheet" href=(context.links.to(&stylesheet.url())); }
+    }
+}
