@@ -105,6 +105,7 @@ test('the preview follows a picture, and shows it under our security policy', as
 
   await page.getByAltText('Our services').tap();
   await page.waitForURL(/\.svg$/);
+  assert.equal(await page.evaluate(() => visualViewport.scale), 1, 'the picture has its full size');
   await assertGreen(page.locator('image'));
   assert.deepEqual([record.errors, record.breaches], [[], []]);
   await context.close();

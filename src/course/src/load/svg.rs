@@ -13,6 +13,9 @@ use super::text_file;
 use crate::types::Dimensions;
 
 const NAMESPACE: &str = "http://www.w3.org/2000/svg";
+/// Without this, a phone lays out the SVG's tab for a desktop, and shows it smaller than the lesson does.
+const VIEWPORT: &str =
+    "<meta xmlns='http://www.w3.org/1999/xhtml' name='viewport' content='width=device-width,initial-scale=1'/>";
 const ESCAPED_IN_DATA_URL: &AsciiSet = &CONTROLS.add(b' ').add(b'<').add(b'>');
 /// Browsers give this size to an SVG that states none.
 const DEFAULT_SIZE: (f64, f64) = (300.0, 150.0);
@@ -40,7 +43,7 @@ pub(super) fn wrap(content: &[u8]) -> Result<(String, Dimensions), Refusal> {
     let light =
         format!("<{root} style='color-scheme:light'><image {size} href='data:image/svg+xml;base64,{data}'/></svg>");
     let light = utf8_percent_encode(&light, ESCAPED_IN_DATA_URL);
-    let wrapper = format!("<{root}><image {size} href=\"data:image/svg+xml,{light}\"/></svg>\n");
+    let wrapper = format!("<{root}>{VIEWPORT}<image {size} href=\"data:image/svg+xml,{light}\"/></svg>\n");
     Ok((wrapper, dimensions))
 }
 
