@@ -3,6 +3,7 @@
 use crate::problem::{Diagnostics, Location, ProblemKind};
 use crate::resolve::links::{AnchorKind, AnchorLink, PageLinks};
 
+
 pub(crate) fn check(pages: &[PageLinks], diagnostics: &Diagnostics) {
     for page in pages {
         for link in &page.outgoing {
@@ -16,8 +17,13 @@ pub(crate) fn check(pages: &[PageLinks], diagnostics: &Diagnostics) {
 
 fn check_link(link: &AnchorLink, target: &PageLinks, location: Location<'_>) {
     let Some(anchor) = target.anchors.get(&link.anchor) else {
-        let help = location.suggest(&link.anchor, target.anchors.keys()).to_string();
-        location.error(format!("there is no heading or lab `#{}` in {}", link.anchor, target.id), help);
+        let message = format!("there is no heading or lab `#{}` in {}", link.anchor, target.id);
+        let suggestion = location.suggest(&link.anchor, target.anchors.keys());
+        if link.has_own_syntax {
+            location.error(message, suggestion.to_string());
+        } else {
+            location.advise(message, suggestion.or_hint("correct the link, or remove it").to_string());
+        }
         return;
     };
     let Some(at) = link.moment else { return };

@@ -5,6 +5,7 @@ use super::links::{Linker, PageId, PageLinks};
 use super::page;
 use super::plain_text::{page_deck, page_title};
 use super::values::ValueCache;
+use crate::load::FileStore;
 use crate::parse::document::Document;
 use crate::parse::spec::course::CourseSpec;
 use crate::parse::spec::front_matter::HomeSpec;
@@ -14,9 +15,10 @@ use crate::types::{Home, Origin, Page};
 pub(crate) fn resolve(
     document: &Document<'_, HomeSpec>,
     index: &CourseIndex,
+    files: &FileStore,
     cache: &mut ValueCache,
 ) -> (Option<Home>, PageLinks) {
-    let mut linker = Linker::new(PageId::Home, document.body.source.location.file, index);
+    let mut linker = Linker::new(PageId::Home, document.body.source.location.file, index).with_files(files);
     let page = page::resolve(&document.body, &mut linker, cache);
     let home =
         document.front_matter.is_some().then(|| Home { title: page_title(document), deck: page_deck(document), page });

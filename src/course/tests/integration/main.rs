@@ -7,6 +7,7 @@ mod common;
 mod experiments;
 mod gfm_spec;
 mod github_markdown;
+mod files;
 mod golden;
 mod headlines;
 mod instructions;

@@ -3,6 +3,7 @@
 mod footnotes;
 mod headings;
 mod html;
+mod images;
 mod renderer;
 mod sanitize;
 mod terms;
