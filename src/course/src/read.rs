@@ -64,7 +64,8 @@ fn read_course(folder: &Folder<'_>, cache: &mut ReadCache) -> Option<Course> {
 
     let mut course = Course {
         title: manifest.spec.title.clone(),
-        promise: manifest.spec.promise.clone(),
+        promise: resolve::home::promise(&manifest.spec, &lessons),
+        authorship: resolve::authorship::resolve(&manifest, &catalog, &reader.index),
         parts,
         home: home?,
         workshops,
@@ -77,6 +78,7 @@ fn read_course(folder: &Folder<'_>, cache: &mut ReadCache) -> Option<Course> {
         warnings: Vec::new(),
     };
     course.glossary = resolve::glossary::terms_to_publish(&course, &catalog, &reader.index, &local_terms);
+    course.authorship.stock_texts = resolve::authorship::find_stock_texts(&course, folder.stock, &local_terms);
     resolve::links::record_linked_moments(&reader.links, &mut course);
     course.warnings = folder.diagnostics.take_warnings();
     Some(course)

@@ -7,6 +7,7 @@ pub(crate) mod document;
 pub(crate) mod fenced;
 pub(crate) mod id;
 pub(crate) mod lab;
+pub(crate) mod language;
 pub(crate) mod manifest;
 pub(crate) mod markdown;
 pub(crate) mod numbers;

@@ -9,7 +9,9 @@ use crate::parse::document::Document;
 use crate::parse::spec::course::CourseSpec;
 use crate::parse::spec::front_matter::HomeSpec;
 use crate::parse::toml_text::Parsed;
-use crate::types::{Home, Origin, Page};
+use crate::types::{Home, Lesson, Origin, Page};
+
+pub(super) const DEFAULT_PROMISE: &str = "A course on distributed systems, with labs that run in your browser.";
 
 /// Returns the links even if the front matter is invalid, so that they still get checked.
 pub(crate) fn resolve(
@@ -28,10 +30,21 @@ pub(crate) fn resolve(
 }
 
 /// Gives the stock home page the title and the promise of the course that inherits it.
+///
+/// The site doesn't show its lab, but keeps that lab's frames, which other sites may have embedded.
 pub(crate) fn adapt_stock(home: Home, course: &CourseSpec) -> Home {
     Home {
         title: course.title.clone(),
-        deck: course.promise.clone(),
+        deck: course.promise.clone().unwrap_or_default(),
         page: Page { origin: Origin::Stock, ..home.page },
+    }
+}
+
+/// Returns the manifest's promise, or the default one if it is true of these lessons.
+pub(crate) fn promise(course: &CourseSpec, lessons: &[&Lesson]) -> String {
+    match &course.promise {
+        Some(promise) => promise.clone(),
+        None if lessons.iter().any(|lesson| lesson.page.labs().next().is_some()) => DEFAULT_PROMISE.to_owned(),
+        None => String::new(),
     }
 }

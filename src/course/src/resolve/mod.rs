@@ -2,6 +2,7 @@
 //! the prose, and renders HTML.
 
 mod attack;
+pub(crate) mod authorship;
 mod blocks;
 pub(crate) mod catalog;
 mod controls;

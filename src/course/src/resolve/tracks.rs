@@ -11,6 +11,8 @@ use crate::problem::{ProblemKind, suggest};
 use crate::snippet::Snippet;
 use crate::types::{Lesson, Track};
 
+pub(super) const DEFAULT_TITLE: &str = "The whole course";
+
 /// Resolves a file's tracks. A remix drops those that have no lessons left.
 pub(crate) fn resolve(specs: &[TrackSpec], toml: Snippet<'_>, lessons: &[&Lesson], index: &CourseIndex) -> Vec<Track> {
     specs
@@ -22,7 +24,7 @@ pub(crate) fn resolve(specs: &[TrackSpec], toml: Snippet<'_>, lessons: &[&Lesson
 
 pub(super) fn default_track(lessons: &[&Lesson]) -> Track {
     Track {
-        title: "The whole course".to_owned(),
+        title: DEFAULT_TITLE.to_owned(),
         blurb: String::new(),
         lessons: lessons.iter().map(|lesson| (lesson.id.clone(), Vec::new())).collect(),
         arrival_minutes: 0,

@@ -101,3 +101,10 @@ pub struct SpeakerNotes {
     pub warn: String,
     pub line: usize,
 }
+
+impl SpeakerNotes {
+    /// Returns false if only the minutes are left. See [`crate::Course::remove_speaker_notes`].
+    pub fn has_text(&self) -> bool {
+        [&self.ask, &self.show, &self.warn].iter().any(|text| !text.is_empty())
+    }
+}

@@ -1,9 +1,10 @@
 //! A course and its table of contents.
 
+use super::authorship::Authorship;
 use super::glossary::Term;
 use super::lab::LabBlock;
 use super::lesson::Lesson;
-use super::page::Page;
+use super::page::{Origin, Page};
 use super::repair::Repair;
 use super::routes::{Route, Symptom};
 use super::workshops::Workshops;
@@ -13,8 +14,9 @@ use crate::problem::Problem;
 #[derive(Clone, Debug, PartialEq)]
 pub struct Course {
     pub title: String,
-    /// One sentence on what the course offers.
+    /// One sentence on what the course offers; may be empty.
     pub promise: String,
+    pub authorship: Authorship,
     pub parts: Vec<Part>,
     pub home: Home,
     pub workshops: Option<Workshops>,
@@ -31,6 +33,15 @@ pub struct Course {
 }
 
 impl Course {
+    /// Returns whether this is Cutset's own course, and not a host's that happens to have its name.
+    pub fn is_cutset(&self) -> bool {
+        let Authorship { authors, licence, .. } = &self.authorship;
+        self.title == "Cutset"
+            && authors.is_empty()
+            && licence.is_empty()
+            && self.pages().all(|page| page.origin == Origin::Own)
+    }
+
     /// Returns the written lessons, in order.
     pub fn lessons(&self) -> impl Iterator<Item = &Lesson> {
         self.parts.iter().flat_map(Part::lessons)

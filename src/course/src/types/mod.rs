@@ -3,6 +3,7 @@
 //! A `String` is plain text unless its comment says HTML. Plain text may still contain `` `code` `` and node names such as
 //! `*A*`. A `line` counts from 1 in the file that the item came from.
 
+mod authorship;
 mod blocks;
 mod course;
 mod glossary;
@@ -14,6 +15,7 @@ pub mod routes;
 pub mod worksheet;
 mod workshops;
 
+pub use authorship::{Authorship, Language};
 pub use blocks::{Block, HistoryBlock, Prediction, Recall, SpeakerNotes};
 pub use course::{Course, Entry, FrozenLabs, Home, Part, Redirect};
 pub use glossary::Term;

@@ -95,6 +95,7 @@ fn is_same_outside_lessons(old: &Course, new: &Course) -> bool {
         let Course {
             title,
             promise,
+            authorship,
             parts,
             home,
             workshops,
@@ -110,7 +111,7 @@ fn is_same_outside_lessons(old: &Course, new: &Course) -> bool {
             .iter()
             .map(|part| (&part.id, &part.title, &part.blurb, part.entries.iter().map(entry_fields).collect::<Vec<_>>()))
             .collect();
-        (title, promise, parts, home, workshops, glossary, routes, moved, frozen, repairs.is_empty())
+        ((title, promise, authorship), parts, home, workshops, glossary, routes, moved, frozen, repairs.is_empty())
     }
     shared_fields(old) == shared_fields(new)
 }

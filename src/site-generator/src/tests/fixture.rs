@@ -91,6 +91,7 @@ pub(super) fn course() -> Course {
         warnings: Vec::new(),
         title: "Cutset".into(),
         promise: "Learn.".into(),
+        authorship: Default::default(),
         parts: vec![Part {
             id: "part".into(),
             title: "A part".into(),

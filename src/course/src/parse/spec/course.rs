@@ -10,8 +10,12 @@ use toml::Spanned;
 #[serde(deny_unknown_fields)]
 pub(crate) struct CourseSpec {
     pub(crate) title: String,
-    #[serde(default = "default_promise")]
-    pub(crate) promise: String,
+    pub(crate) promise: Option<String>,
+    pub(crate) language: Option<Spanned<String>>,
+    pub(crate) authors: Option<AuthorsSpec>,
+    #[serde(alias = "license")]
+    pub(crate) licence: Option<Spanned<String>>,
+    pub(crate) edit_url: Option<Spanned<String>>,
     #[serde(default)]
     pub(crate) lessons: Vec<Spanned<String>>,
     #[serde(default)]
@@ -23,8 +27,11 @@ pub(crate) struct CourseSpec {
     pub(crate) repairs: Option<Vec<Spanned<String>>>,
 }
 
-fn default_promise() -> String {
-    "A course on distributed systems, with labs that run in your browser.".to_owned()
+#[derive(Debug, Deserialize)]
+#[serde(untagged, expecting = "write a name in quotes, or a list of names")]
+pub(crate) enum AuthorsSpec {
+    One(String),
+    Several(Vec<String>),
 }
 
 /// `[[part]]` in `course.toml`.
