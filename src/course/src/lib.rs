@@ -14,6 +14,7 @@ mod read;
 pub mod repair;
 mod resolve;
 mod snippet;
+mod speaker_notes;
 mod stock;
 pub mod transcript;
 mod types;

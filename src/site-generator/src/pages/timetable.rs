@@ -1,6 +1,6 @@
 //! Divides a lesson into the steps that a presenter goes through, and schedules the lessons of a workshop's track.
 
-use course::{Block, Course, LabBlock, Lesson, Prediction, SpeakerNotes, Track};
+use course::{Block, Course, LabBlock, Lesson, Practice, Prediction, SpeakerNotes, Track};
 use labs::HistoryExercise;
 use serde::Serialize;
 
@@ -11,7 +11,7 @@ pub(super) struct Step<'a> {
     pub(super) anchor: &'a str,
     pub(super) number: &'a str,
     pub(super) title: &'a str,
-    /// The sum over its speaker notes. If the lesson has none, all steps get an equal share of its duration.
+    /// The sum over its speaker notes. Steps without notes share the rest of the lesson's duration.
     pub(super) minutes: u32,
     pub(super) notes: Vec<&'a SpeakerNotes>,
     pub(super) figures: Vec<Figure<'a>>,
@@ -33,7 +33,9 @@ pub(super) struct Question<'a> {
 
 /// Returns a step for each section, and one for anything there is to present before the first section.
 pub(super) fn lesson_steps(lesson: &Lesson) -> Vec<Step<'_>> {
-    let mut steps = vec![Step { anchor: "text", title: "Before the first section", ..Step::default() }];
+    let has_sections = !lesson.page.sections.is_empty();
+    let title = if has_sections { "Before the first section" } else { "The whole lesson" };
+    let mut steps = vec![Step { anchor: "text", title, ..Step::default() }];
     let mut sections = lesson.page.sections.iter().peekable();
     let mut preceding_html = "";
     for block in &lesson.page.body {
@@ -63,15 +65,17 @@ pub(super) fn lesson_steps(lesson: &Lesson) -> Vec<Step<'_>> {
     }
     steps.retain(|step| {
         let has_activities = !step.notes.is_empty() || !step.figures.is_empty() || !step.questions.is_empty();
-        has_activities || !step.number.is_empty()
+        has_activities || !step.number.is_empty() || !has_sections
     });
-    if lesson.page.notes().next().is_none() {
-        distribute_evenly(lesson.meta.minutes, &mut steps);
-    }
+    share_remaining_minutes(lesson.meta.minutes, &mut steps);
     steps
 }
 
-fn distribute_evenly(minutes: u32, steps: &mut [Step]) {
+fn share_remaining_minutes(lesson_minutes: u32, steps: &mut [Step]) {
+    let minutes = lesson_minutes.saturating_sub(steps.iter().map(|step| step.minutes).sum());
+    // The optional practice isn't part of the lesson's duration.
+    let taught_steps = steps.iter_mut().take_while(|step| step.anchor != Practice::ANCHOR);
+    let steps: Vec<_> = taught_steps.filter(|step| step.notes.is_empty()).collect();
     let step_count = u32::try_from(steps.len()).unwrap_or(u32::MAX);
     for (index, step) in (0..).zip(steps) {
         let has_extra_minute = index < minutes % step_count;

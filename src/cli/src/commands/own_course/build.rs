@@ -16,6 +16,9 @@ pub(crate) struct Options {
     /// The output folder, which must be new, empty, or written by an earlier build
     #[arg(long, value_name = "SITE", default_value = "site")]
     out: PathBuf,
+    /// Leave the speaker notes' text out of the site. Their minutes still make the timetables
+    #[arg(long)]
+    no_speaker_notes: bool,
     /// The URL of the published site, used by the sitemap, link previews and the 404 page
     #[arg(long, default_value = "http://127.0.0.1:8080/")]
     url: SiteUrl,
@@ -26,7 +29,10 @@ pub(crate) fn run(options: &Options) -> Result<(), CliError> {
     let destination = Destination::open(&options.out)?;
     let (workspace, mut writer) = Workspace::create(&options.dir, options.url.clone(), Mode::Release)?;
 
-    let course = writer.read_course()?;
+    let mut course = writer.read_course()?;
+    if options.no_speaker_notes {
+        course.remove_speaker_notes();
+    }
     output::println("Writing the search index, the link previews and the pages");
     let pages = writer.write(&course)?;
     output::println("Compressing");

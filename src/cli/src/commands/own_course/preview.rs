@@ -60,7 +60,7 @@ impl SharedStatus {
 
 impl Preview {
     /// Writes the site, or a page that lists the course's errors, and starts watching.
-    pub(crate) fn start(dir: &Path, url: SiteUrl) -> Result<Self, CliError> {
+    pub(crate) fn start(dir: &Path, url: SiteUrl, has_speaker_notes: bool) -> Result<Self, CliError> {
         let (workspace, mut writer) = Workspace::create(dir, url, Mode::Draft)?;
         writer.write_placeholder()?;
         let status = SharedStatus::default();
@@ -72,7 +72,8 @@ impl Preview {
 
         // The snapshot comes first, so that a save during the first build is noticed.
         let snapshot = take_snapshot(dir);
-        let mut watcher = Watcher { writer, status: status.clone(), index_queue, printed_warnings: Vec::new() };
+        let mut watcher =
+            Watcher { writer, has_speaker_notes, status: status.clone(), index_queue, printed_warnings: Vec::new() };
         if let Err(error) = watcher.rebuild() {
             watcher.report(&error);
         }
@@ -95,6 +96,7 @@ impl Preview {
 
 struct Watcher {
     writer: SiteWriter,
+    has_speaker_notes: bool,
     status: SharedStatus,
     index_queue: Sender<Arc<Course>>,
     /// The warnings of the last good version, which are not printed again.
@@ -120,7 +122,11 @@ impl Watcher {
     }
 
     fn rebuild(&mut self) -> Result<(), site_generator::Error> {
-        let course = Arc::new(self.writer.read_course()?);
+        let mut course = self.writer.read_course()?;
+        if !self.has_speaker_notes {
+            course.remove_speaker_notes();
+        }
+        let course = Arc::new(course);
         let pages = self.writer.write(&course)?;
         self.status.update(|status| {
             status.problems.clear();

@@ -40,6 +40,9 @@ pub(crate) struct Options {
     /// Serve only the files, with no room and no presenter's key. Use this if others can read the server's log
     #[arg(long)]
     no_room: bool,
+    /// Leave the speaker notes' text out of your course's pages, including the presenter's window
+    #[arg(long)]
+    no_speaker_notes: bool,
 }
 
 /// Serves until Ctrl-C or SIGTERM.

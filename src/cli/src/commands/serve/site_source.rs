@@ -32,6 +32,10 @@ pub(super) enum SiteSource {
 impl SiteSource {
     /// Returns the site, building it if necessary, and its name for the banner.
     pub(super) fn choose(options: &Options) -> Result<(Self, String), CliError> {
+        if options.no_speaker_notes && !options.dir.as_deref().is_some_and(stock::is_course) {
+            let help = "name your course's folder, or pass the flag to `cutset build`";
+            return Err(CliError(format!("--no-speaker-notes can't change a site that is already built; {help}")));
+        }
         let Some(dir) = &options.dir else { return Self::find_stock_site(options) };
         let name = dir.display().to_string();
         #[cfg(feature = "finish")]
@@ -70,7 +74,7 @@ impl SiteSource {
             InstalledSite::locate().build_if_missing()?;
         }
         let url = format!("http://127.0.0.1:{}{}", options.port, options.base).parse().map_err(CliError)?;
-        Ok(Self::Preview(Preview::start(dir, url)?))
+        Ok(Self::Preview(Preview::start(dir, url, !options.no_speaker_notes)?))
     }
 
     /// Returns false for a site without the room's placeholder file, such as one from an older release.

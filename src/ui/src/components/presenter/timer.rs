@@ -53,6 +53,7 @@ pub(super) fn Timer(presenter: Presenter) -> impl IntoView {
             }
             None => format!("{to} of {} min planned by the end of this section", duration_minutes(&section.lesson)),
             Some(_) if notes.is_skipped(&track, section) => "Your track skips this section.".to_owned(),
+            Some(_) if from == to => "This section has no time of its own in the plan.".to_owned(),
             Some(_) => {
                 format!(
                     "This section is planned from {} to {} on the timer.",
