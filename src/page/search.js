@@ -29,7 +29,12 @@ const make = (name, inside, attributes = {}) => {
   return element;
 };
 const plural = (n, one) => `${n} ${one}${n === 1 ? '' : 's'}`;
-const link = (address, inside) => make('a', inside, { href: new URL(address, site).href });
+const link = (address, inside, attributes) => make('a', inside, { href: new URL(address, site).href, ...attributes });
+
+// Chinese and Japanese have no spaces, so the index has each of their characters as a word.
+const UNSPACED = '[\u3041-\u30ff\u3400-\u9fff]';
+const separate = text => text.replace(new RegExp(UNSPACED, 'g'), ' $& ').replace(/ +/g, ' ').trim();
+const rejoin = html => html.replace(new RegExp(` *((?:<mark>)?${UNSPACED}(?:</mark>)?) *`, 'g'), '$1');
 
 // ---- the index ----
 let index;
@@ -89,9 +94,9 @@ const groups = (results, words) => {
   const lists = new Map();
   for (const { meta, excerpt } of results) {
     const text = make('span', []);
-    text.innerHTML = excerpt;   // the site's own text, escaped, with its matches marked
+    text.innerHTML = rejoin(excerpt);   // the site's own text, escaped, with its matches marked
     const list = lists.get(meta.group) ?? make('ul', []);
-    list.append(make('li', link(meta.address, [make('b', marked(meta.title, words)), text])));
+    list.append(make('li', link(meta.address, [make('b', marked(rejoin(meta.title), words)), text], meta.lang && { lang: meta.lang, dir: meta.dir })));
     lists.set(meta.group, list);
   }
   return [...lists].map(([group, list]) => make('section', [make('h2', group), list]));
@@ -117,7 +122,7 @@ const look = most => latest = search(most);
 const search = async (most = STEP) => {
   const now = ++turn;
   const query = field.value.trim();
-  const words = query.match(/[\p{L}\p{N}]+/gu) ?? [];
+  const words = separate(query).match(/[\p{L}\p{M}\p{N}]+/gu) ?? [];
   const show = (what, inside) => {
     if (now !== turn) return;   // the reader has typed on
     said.textContent = what;
@@ -126,7 +131,7 @@ const search = async (most = STEP) => {
   if (words.length === 0) return show('', []);
   if (!index) said.textContent = 'Searching…';   // the first search fetches the index
   try {
-    const exact = await placesWith(words, query);
+    const exact = await placesWith(words, separate(query));
     const results = exact.length > 0 || query.startsWith('"') ? exact : await placesNear(words);
     if (now !== turn) return;
     if (results.length === 0) return show(`Nothing is found for “${query}”.`, await otherWays(words));
