@@ -3,6 +3,7 @@
 //! An image is named after the digest of its SVG, so an unchanged one can be reused from an earlier build.
 
 mod card;
+mod lines;
 #[cfg(feature = "finish")]
 mod rasterise;
 mod svg_css;
@@ -28,15 +29,17 @@ pub(crate) struct Options<'a> {
     pub(crate) should_draw_missing: bool,
 }
 
-/// Writes an image for each lesson that has a lab, and removes outdated ones. Returns the images by lesson id.
+/// Writes an image for each lesson, and removes outdated ones. Returns the images by lesson id.
 pub(crate) fn write_all(course: &Course, options: &Options<'_>) -> Result<BTreeMap<String, PreviewImage>, Error> {
     let css = svg_css::stage_styles(options.style_folder)?;
     #[cfg(feature = "finish")]
     let mut loaded_fonts = None;
     let mut images = BTreeMap::new();
     for lesson in course.lessons() {
-        let Some(block) = main_lab(lesson) else { continue };
-        let card = card::draw(course, lesson, &block.lab, &css)?;
+        let card = match main_lab(lesson) {
+            Some(block) => card::draw(course, lesson, &block.lab, &css)?,
+            None => card::draw_title(course, lesson, &css),
+        };
         let file = format!("{FOLDER}/{}-{}.png", lesson.id, files::digest(card.svg.as_bytes()));
         let path = options.out.join(&file);
         if !path.is_file() {
@@ -48,13 +51,20 @@ pub(crate) fn write_all(course: &Course, options: &Options<'_>) -> Result<BTreeM
                         Some(fonts) => fonts,
                         None => loaded_fonts.insert(rasterise::Fonts::read(options.out)?),
                     };
-                    rasterise::to_png(&card.svg, fonts).map_err(|error| Error::lab(&block.lab.id, error))?
+                    rasterise::to_png(&card.svg, fonts).map_err(|error| Error::Asset(format!("{file}: {error}")))?
                 }
                 _ => continue,
             };
             files::write(&path, &png)?;
         }
         images.insert(lesson.id.clone(), PreviewImage { file, alt: card.alt });
+    }
+    // All other pages share this image, and the stock one has our name on it.
+    #[cfg(feature = "finish")]
+    if options.should_draw_missing && !course.is_cutset() {
+        let fonts = loaded_fonts.map_or_else(|| rasterise::Fonts::read(options.out), Ok)?;
+        let png = rasterise::to_png(&card::draw_cover(course, &css).svg, &fonts).map_err(Error::Asset)?;
+        files::write(&options.out.join("social.png"), &png)?;
     }
     remove_unused(&options.out.join(FOLDER), &images)?;
     Ok(images)
