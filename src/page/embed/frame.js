@@ -43,8 +43,9 @@ addEventListener('click', event => {
 // It takes the run along, as it stands when the reader reaches for the link.
 for (const reaches of ['pointerover', 'pointerdown', 'focusin', 'click']) {
   addEventListener(reaches, ({ target }) => {
-    const link = target instanceof HTMLAnchorElement && target.hasAttribute('data-back') && app?.run_link(plate());
-    if (link) target.hash = new URL(link).hash;
+    const anchor = target instanceof Element ? target.closest('a') : null;
+    const link = anchor?.hasAttribute('data-back') && app?.run_link(plate());
+    if (anchor && link) anchor.hash = new URL(link).hash;
   });
 }
 

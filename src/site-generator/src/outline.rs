@@ -1,8 +1,9 @@
 //! Lists a lesson's sections, labs and challenges in page order, for the contents, the lesson's menu and the search.
 
-use course::{Block, Lesson, Practice, Section};
+use course::{Block, Language, Lesson, Practice, Section};
 use maud::{Markup, html};
 
+use crate::components::language::mark_phrase;
 use crate::components::text::{inline_markup, lesson_html};
 
 pub(crate) const TAKEAWAYS_ANCHOR: &str = "to-take-away";
@@ -52,6 +53,11 @@ impl Item {
             Kind::Figure => format!("Lab {number}: {title}"),
             Kind::Challenge => format!("Challenge {number}"),
         }
+    }
+
+    /// Renders the title in the lesson's language. The closing sections, which have no number, have our titles.
+    pub(crate) fn marked_title(&self, language: Option<&Language>) -> Markup {
+        mark_phrase(language.filter(|_| !self.number.is_empty()), &self.title)
     }
 
     /// Returns the id of the figure that this challenge belongs to, or `None` if this is not a challenge.

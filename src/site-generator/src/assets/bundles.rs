@@ -32,7 +32,7 @@ impl Bundle {
     }
 }
 
-pub(crate) const ALL: [Bundle; 7] = [ROOM, PROJECTOR, PLAYGROUND, FILE_DROP, EMBED, WORKSHEET, ATTACK];
+pub(crate) const ALL: [Bundle; 8] = [ROOM, PROJECTOR, PLAYGROUND, FILE_DROP, EMBED, WORKSHEET, ATTACK, OWN_COURSE];
 
 /// Connects the presenter, the projector and the participants of a room.
 pub(crate) const ROOM: Bundle = Bundle {
@@ -116,6 +116,16 @@ pub(crate) const ATTACK: Bundle = Bundle {
         ("repair.js", include_str!("../../../page/attack/repair.js")),
     ],
     styles: &[("repair.css", "lab"), ("sequence.css", "lab")],
+};
+
+/// The layouts that only a host's course has.
+pub(crate) const OWN_COURSE: Bundle = Bundle {
+    name: "own-course",
+    scripts: &[
+        ("forward-run.js", include_str!("../../../page/own-course/forward-run.js")),
+        ("sidebar.js", include_str!("../../../page/own-course/sidebar.js")),
+    ],
+    styles: &[("own-course.css", "page")],
 };
 
 #[cfg(test)]

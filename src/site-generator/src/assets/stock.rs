@@ -2,6 +2,8 @@
 
 use std::path::Path;
 
+use course::Course;
+
 use super::hashed_folder;
 use crate::error::Error;
 use crate::paths;
@@ -32,13 +34,17 @@ pub fn copy_shared_assets(stock_site: &Path, out: &Path) -> Result<(), Error> {
 }
 
 /// Replaces the stock course's name in the web app manifest.
-pub(crate) fn set_web_app_name(out: &Path, name: &str) -> Result<(), Error> {
+pub(crate) fn set_web_app_name(out: &Path, course: &Course) -> Result<(), Error> {
     const FILE: &str = "manifest.webmanifest";
     let path = out.join(FILE);
     let mut manifest: serde_json::Value =
         serde_json::from_str(&files::read_text(&path)?).map_err(|error| Error::Asset(format!("{FILE}: {error}")))?;
-    manifest["name"] = name.into();
-    manifest["short_name"] = name.into();
+    manifest["name"] = course.title.as_str().into();
+    manifest["short_name"] = course.title.as_str().into();
+    if let Some(language) = &course.authorship.language {
+        manifest["lang"] = language.tag.as_str().into();
+        manifest["dir"] = language.direction().into();
+    }
     files::write(&path, manifest.to_string().as_bytes())
 }
 

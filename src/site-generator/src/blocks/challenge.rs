@@ -1,14 +1,17 @@
 //! A challenge is a task in a lab that the simulator checks.
 
+use course::Language;
 use labs::{Challenge, Lab};
 use maud::{Markup, PreEscaped, html};
 use model::words::count_with_noun;
 
 use crate::components::icons::icon;
+use crate::components::language::mark_phrase;
 use crate::components::text::inline_markup;
 
 /// Renders the goals, the hints and the fault budget.
-pub(super) fn render(lab: &Lab, challenge: &Challenge, number: &str) -> Markup {
+pub(super) fn render(lab: &Lab, challenge: &Challenge, number: &str, language: Option<&Language>) -> Markup {
+    let authored = |text: &str| mark_phrase(language, inline_markup(text));
     let title_id = format!("{}-challenge", lab.id);
     html! {
         section.challenge aria-labelledby=(title_id) data-challenge=(lab.id) {
@@ -16,7 +19,7 @@ pub(super) fn render(lab: &Lab, challenge: &Challenge, number: &str) -> Markup {
             div {
                 h3 id=(title_id) { a href={ "#" (title_id) } { (inline_markup(&challenge.goal)) } }
                 ul.goals data-part="goals" {
-                    @for goal in &challenge.goals { li { span.todo {} span { (inline_markup(&goal.text)) } output {} } }
+                    @for goal in &challenge.goals { li { span.todo {} span { (authored(&goal.text)) } output {} } }
                 }
                 p.challenge-verdict data-part="verdict" role="status" {}
                 div.challenge-trace data-part="trace" aria-live="polite" {}
@@ -42,7 +45,7 @@ pub(super) fn render(lab: &Lab, challenge: &Challenge, number: &str) -> Markup {
                         div.hint.no-script {
                             details {
                                 summary { "Hint " (index + 1) " of " (challenge.hints.len()) }
-                                p { (inline_markup(hint)) }
+                                p { (authored(hint)) }
                             }
                         }
                     }

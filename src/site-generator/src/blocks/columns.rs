@@ -1,7 +1,7 @@
 //! Lays out a lesson in two columns, with each figure beside the text that discusses it.
 //!
 //! The page is a series of rows with one figure each. A row starts with its figure's section, and lasts until the next
-//! row starts.
+//! row starts. In a document, it ends with the last section that needs the figure.
 
 /// The HTML of a block, or of part of one.
 pub(crate) enum Fragment {
@@ -41,7 +41,8 @@ pub(crate) fn arrange_lesson(title: &str, mut fragments: Vec<Fragment>, opening:
                     Opening::FigureFirst => format!("{figure}{text}"),
                 };
                 let html = format!("<div class=\"beside is-opening\">{title}{content}");
-                return Layout { html, is_row_open: true }.finish_with(fragments.split_off(index + 1));
+                return Layout { html, is_row_open: true, ..Layout::default() }
+                    .finish_with(fragments.split_off(index + 1));
             }
         }
     }
@@ -53,10 +54,16 @@ pub(crate) fn arrange(fragments: Vec<Fragment>) -> String {
     Layout::default().finish_with(fragments)
 }
 
+/// Lays out a lesson that is mostly text, which takes the page's width again after each figure.
+pub(crate) fn arrange_document(title: &str, fragments: Vec<Fragment>) -> String {
+    Layout { html: title.to_owned(), is_document: true, ..Layout::default() }.finish_with(fragments)
+}
+
 #[derive(Default)]
 struct Layout {
     html: String,
     is_row_open: bool,
+    is_document: bool,
 }
 
 impl Layout {
@@ -67,13 +74,13 @@ impl Layout {
                 Fragment::Text(text) => pending_texts.push(text),
                 Fragment::Figure(figure) => {
                     let (previous_row, this_row) = pending_texts.split_at(row_start(&pending_texts));
-                    self.close_row(&previous_row.concat());
+                    self.close_row(previous_row);
                     self.open_row(&this_row.concat(), &figure);
                     pending_texts.clear();
                 }
             }
         }
-        self.close_row(&pending_texts.concat());
+        self.close_row(&pending_texts);
         self.html
     }
 
@@ -85,15 +92,24 @@ impl Layout {
     }
 
     /// Adds the text that follows a figure. Before the first row, it is added without a column.
-    fn close_row(&mut self, trailing_text: &str) {
+    fn close_row(&mut self, mut texts: &[String]) {
         if self.is_row_open {
-            self.html.push_str(&text_column(trailing_text, "text is-after"));
+            let (beside, below) = texts.split_at(if self.is_document { row_end(texts) } else { texts.len() });
+            self.html.push_str(&text_column(&beside.concat(), "text is-after"));
             self.html.push_str("</div>");
             self.is_row_open = false;
-        } else {
-            self.html.push_str(trailing_text);
+            texts = below;
         }
+        self.html.push_str(&texts.concat());
     }
+}
+
+/// Returns the index of the first section after the last text that controls a lab, or asks about one.
+fn row_end(texts: &[String]) -> usize {
+    let needs_figure =
+        |text: &String| ["class=\"control", "href=\"#lab=", "class=\"predict"].iter().any(|mark| text.contains(mark));
+    let start = texts.iter().rposition(needs_figure).map_or(0, |index| index + 1);
+    (start..texts.len()).find(|&index| texts[index].starts_with(SECTION_HEADING)).unwrap_or(texts.len())
 }
 
 /// Returns the index at which the next figure's row starts: the last heading, or else its challenge or prediction.

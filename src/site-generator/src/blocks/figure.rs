@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use course::LabBlock;
-use labs::{HistoryExercise, Lab, LessonText, share_link};
+use labs::{HistoryExercise, Lab, LessonText, Size, share_link};
 use maud::{Markup, PreEscaped, html};
 
 use crate::components::context::Context;
@@ -22,6 +22,13 @@ pub(crate) fn hero_lab(context: &Context, block: &LabBlock, buttons: &Markup) ->
     let extras =
         viz::LessonMarkup { links: &buttons.0, course_title, promise: &course.home.deck, ..Default::default() };
     poster(context, &block.lab, block, extras)
+}
+
+/// Renders a lesson's lab for another page. It omits the model's limitations, whose links start from the lesson.
+pub(crate) fn borrowed_lab(context: &Context, block: &LabBlock) -> Result<Markup, Error> {
+    let lab = Lab { size: Size::Small, ..block.opening() };
+    let markup = viz::LessonMarkup { control_row: &block.control_row, ..Default::default() };
+    Ok(html! { div.place { (PreEscaped(context.cache.poster(&context.path, &lab, &block.lesson_text, markup)?)) } })
 }
 
 fn poster(context: &Context, lab: &Lab, block: &LabBlock, extras: viz::LessonMarkup<'_>) -> Result<Markup, Error> {

@@ -10,11 +10,12 @@ mod highlight;
 pub(crate) mod prediction;
 mod prose;
 pub(crate) mod speaker_notes;
+mod table_cells;
 mod worksheet;
 
 use std::collections::BTreeSet;
 
-use course::{Block, LabBlock, Lesson, Prediction};
+use course::{Block, LabBlock, Lesson, Origin, Prediction};
 use labs::HistoryExercise;
 use maud::{Markup, PreEscaped};
 
@@ -66,7 +67,9 @@ impl<'a> BodyRenderer<'a> {
             Block::History(block) => self.add_history_exercise(&block.exercise),
             Block::Prediction(prediction) => self.add_prediction(prediction),
             Block::Notes(notes) => {
-                self.add_text(speaker_notes::render(notes));
+                if notes.has_text() {
+                    self.add_text(speaker_notes::render(notes));
+                }
                 // Readers don't see the notes, so for them the next block still follows the challenge.
                 self.preceding_challenge = preceding_challenge;
             }
@@ -82,6 +85,8 @@ impl<'a> BodyRenderer<'a> {
 
     fn add_prose(&mut self, html: &str, preceding_challenge: Option<&str>) {
         let html = prose::render(html, self.lesson.meta.incident.as_ref());
+        let is_by_host = !self.context.is_cutset() && self.lesson.page.origin != Origin::Stock;
+        let html = if is_by_host { table_cells::mark(&html) } else { html };
         let mut visible = html.as_str();
         // The text between a challenge and the next heading discusses the solution.
         if let Some(figure_id) = preceding_challenge {
@@ -98,7 +103,12 @@ impl<'a> BodyRenderer<'a> {
         let lab = &block.lab;
         if let Some(challenge) = &lab.challenge {
             let number = self.start_challenge(&lab.id);
-            self.add_text(challenge::render(lab, challenge, &number));
+            self.add_text(challenge::render(
+                lab,
+                challenge,
+                &number,
+                self.context.language_of(&self.lesson.meta.title),
+            ));
         }
         let point = (!block.point.is_empty()).then_some(block.point.as_str());
         if let Some(point) = point {

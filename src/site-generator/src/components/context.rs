@@ -1,7 +1,9 @@
 //! The inputs of a page.
 
-use course::Course;
+use course::{Course, Language};
+use maud::{Markup, Render};
 
+use super::language;
 use super::render_cache::RenderCache;
 use crate::assets::Assets;
 use crate::assets::bundles::Bundle;
@@ -30,8 +32,23 @@ impl Context<'_> {
         self.links.to(&format!("{folder}/{file}"))
     }
 
-    /// Returns whether the course has our name, and so shows our wordmark and our licence.
+    /// Returns the language of the lesson, part or other item with this title; `None` for English.
+    pub(crate) fn language_of(&self, title: &str) -> Option<&Language> {
+        self.course.authorship.language_of(title)
+    }
+
+    /// Renders a title for use within the English interface.
+    pub(crate) fn title(&self, title: &str) -> Markup {
+        self.text_of(title, title)
+    }
+
+    /// Like [`Self::title`], for other text of the item with this title.
+    pub(crate) fn text_of(&self, title: &str, text: impl Render) -> Markup {
+        language::mark_phrase(self.language_of(title), text)
+    }
+
+    /// Returns whether the course is ours, and so shows our wordmark and our licence.
     pub(crate) fn is_cutset(&self) -> bool {
-        self.course.title == "Cutset"
+        self.course.is_cutset()
     }
 }

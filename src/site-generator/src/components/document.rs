@@ -2,6 +2,7 @@
 
 use std::collections::BTreeSet;
 
+use course::{Language, Origin};
 use maud::{DOCTYPE, Markup, html};
 
 use super::context::Context;
@@ -24,6 +25,8 @@ pub(crate) const PRELOADED_FONTS: [&str; 3] =
 pub(crate) struct PageMeta<'a> {
     pub(crate) title: String,
     pub(crate) description: &'a str,
+    /// The language of the title and of most of the text; `None` for English.
+    pub(crate) language: Option<&'a Language>,
     /// Whether search engines may list the page.
     pub(crate) is_indexed: bool,
     pub(crate) has_labs: bool,
@@ -39,6 +42,7 @@ impl<'a> PageMeta<'a> {
         Self {
             title: format!("{name} · {}", context.course.title),
             description,
+            language: None,
             is_indexed: true,
             has_labs: false,
             chunks: BTreeSet::new(),
@@ -54,7 +58,7 @@ pub(crate) fn render(context: &Context, page: &PageMeta, body: &Markup) -> Strin
     let needs_wasm = page.has_labs || !page.chunks.is_empty();
     let markup = html! {
         (DOCTYPE)
-        html lang="en" {
+        html lang=(page.language.map_or("en", |language| &language.tag)) {
             head {
                 meta charset="utf-8";
                 meta http-equiv="Content-Security-Policy" content=(CONTENT_SECURITY_POLICY);
@@ -74,11 +78,15 @@ pub(crate) fn render(context: &Context, page: &PageMeta, body: &Markup) -> Strin
                 }
                 link rel="stylesheet" href=(links.to(&assets.style_css));
                 @if page.lesson_id.is_none() { link rel="stylesheet" href=(links.to(&assets.pages_css)); }
+                @if !context.is_cutset() {
+                    link rel="stylesheet" href=(context.bundle_url(&bundles::OWN_COURSE, "own-course.css"));
+                }
                 link rel="stylesheet" href=(links.to(&assets.print_css)) media="print";
                 meta name="description" content=(page.description);
                 meta name="theme-color" media="(prefers-color-scheme: light)" content="#F6F4EF";
                 meta name="theme-color" media="(prefers-color-scheme: dark)" content="#0E141B";
                 meta name="color-scheme" content="light dark";
+                @for name in authors(context, page) { meta name="author" content=(name); }
                 @if page.is_indexed {
                     link rel="canonical" href=(page_url);
                     meta property="og:url" content=(page_url);
@@ -105,7 +113,7 @@ pub(crate) fn render(context: &Context, page: &PageMeta, body: &Markup) -> Strin
                 script type="module" src=(links.to(&assets.offline_js)) {}
                 @if let Some(script) = &assets.live_reload_js { script type="module" src=(links.to(script)) {} }
             }
-            body class=[page.body_class] data-lesson=[page.lesson_id] {
+            body lang=[page.language.and(Some("en"))] class=[page.body_class] data-lesson=[page.lesson_id] {
                 (icons::sprite())
                 @if page.has_labs { (viz::render_shared_templates()) }
                 (body)
@@ -120,7 +128,8 @@ fn link_preview_tags(context: &Context, page: &PageMeta) -> Markup {
     let image = page.lesson_id.and_then(|id| context.assets.preview_images.get(id));
     let (image_file, image_alt) = match image {
         Some(image) => (image.file.as_str(), image.alt.as_str()),
-        None => ("social.png", "Five machines in a ring, cut in two by one line."),
+        None if context.is_cutset() => ("social.png", "Five machines in a ring, cut in two by one line."),
+        None => ("social.png", context.course.title.as_str()),
     };
     let image_url = context.url.join(image_file);
     html! {
@@ -136,6 +145,14 @@ fn link_preview_tags(context: &Context, page: &PageMeta) -> Markup {
         meta name="twitter:title" content=(page.title);
         meta name="twitter:description" content=(page.description);
         meta name="twitter:image" content=(image_url);
+    }
+}
+
+/// Returns the course's authors, unless the page is a stock lesson.
+fn authors<'a>(context: &Context<'a>, page: &PageMeta) -> &'a [String] {
+    match page.lesson_id.and_then(|id| context.course.lesson(id)) {
+        Some(lesson) if lesson.page.origin == Origin::Stock => &[],
+        _ => &context.course.authorship.authors,
     }
 }
 

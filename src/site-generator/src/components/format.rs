@@ -47,6 +47,11 @@ pub(crate) fn format_range(first: u32, last: u32) -> String {
     if first == last { first.to_string() } else { format!("{first} to {last}") }
 }
 
+/// Returns whether a title needs smaller type to leave room on the first screen.
+pub(crate) fn is_long_title(title: &str) -> bool {
+    title.chars().count() > 48
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;

@@ -1,9 +1,11 @@
 //! The markup and helpers that several pages share.
 
 pub(crate) mod context;
+pub(crate) mod credit;
 pub(crate) mod document;
 pub(crate) mod format;
 pub(crate) mod icons;
+pub(crate) mod language;
 pub(crate) mod navigation;
 pub(crate) mod print_options;
 pub(crate) mod progress;

@@ -3,7 +3,9 @@
 use maud::{Markup, html};
 
 use super::context::Context;
+use super::credit;
 use super::icons::icon;
+use super::text::lesson_html;
 use crate::assets::Assets;
 use crate::paths;
 
@@ -31,7 +33,7 @@ pub(crate) fn wordmark(context: &Context) -> Markup {
                 span aria-hidden="true" { "Cut" } span.cut-b aria-hidden="true" { "set" }
             }
         } @else {
-            a.wordmark.is-own href=(home) title=(title) { span { (title) } span.vh { ", home" } }
+            a.wordmark.is-own href=(home) title=(title) { span { (context.title(title)) } span.vh { ", home" } }
         }
     }
 }
@@ -53,23 +55,40 @@ pub(crate) fn tool_buttons(assets: &Assets) -> Markup {
 
 pub(crate) fn footer(context: &Context) -> Markup {
     let links = &context.links;
+    let signature = signature(context);
     html! {
-        footer.foot {
+        footer.foot.is-signed[signature.is_some()] {
+            @if let Some(signature) = signature { (signature) }
             a href=(links.to(paths::CONTENTS)) { "Contents" }
             a href=(links.to(paths::PLAYGROUND)) { "Playground" }
             @if !context.course.repairs.is_empty() { a href=(links.to(paths::REPAIRS)) { "Repairs" } }
-            a href=(links.to(paths::GLOSSARY)) { "Glossary" }
+            @if !context.course.glossary.is_empty() { a href=(links.to(paths::GLOSSARY)) { "Glossary" } }
             a href=(links.to(paths::WHOLE_COURSE)) { "To print" }
             a href=(links.to(if context.course.workshops.is_some() { paths::WORKSHOPS } else { "#workshops" })) {
                 "For workshops"
             }
             @if context.is_cutset() {
                 span { "Text: CC BY 4.0. Code: MIT." }
+                span { "Set in Source Serif 4 and IBM Plex." }
             } @else {
-                span { "Made with Cutset. Its lessons: CC BY 4.0. Its code: MIT." }
+                span { "Made with Cutset." }
             }
-            span { "Set in Source Serif 4 and IBM Plex." }
             span { "Progress is kept in this browser only." }
         }
     }
+}
+
+/// The course's authors and their licence, if it names either. This part of the footer is printed too.
+fn signature(context: &Context) -> Option<Markup> {
+    let licence = &context.course.authorship.licence;
+    let byline = credit::byline(context);
+    (byline.is_some() || !licence.is_empty()).then(|| {
+        html! {
+            p.signature {
+                b { (context.title(&context.course.title)) }
+                @if let Some(byline) = byline { " · " (byline) }
+                @if !licence.is_empty() { " · " (context.text_of(licence, lesson_html(licence))) }
+            }
+        }
+    })
 }

@@ -14,6 +14,12 @@ pub(crate) fn href(context: &Context, target: &Target, route: Option<&Route>) ->
     context.links.to(&format!("{}{query}{fragment}", target.path))
 }
 
+/// Renders a target's title in its lesson's language.
+pub(crate) fn target_title(context: &Context, target: &Target) -> Markup {
+    let lesson_title = context.course.entry(&target.lesson).map_or("", |entry| &entry.title);
+    context.text_of(lesson_title, inline_markup(&target.title))
+}
+
 /// Returns a link to the next stop for each section of the lesson that is a stop, with the id of the section's heading.
 pub(crate) fn after_sections<'a>(context: &Context<'a>, lesson: &Lesson) -> Vec<(&'a str, Markup)> {
     let mut links = Vec::new();
@@ -42,16 +48,19 @@ pub(crate) fn after_lesson(context: &Context, lesson: &Lesson) -> Markup {
 
 /// The link from the stop at this index to the next one, or from the last back to the home page's routes.
 fn next_stop_link(context: &Context, route: &Route, index: usize) -> Markup {
+    let title = context.text_of(&route.title, inline_markup(&route.title));
     html! {
         @match route.stops.get(index + 1) {
             Some(stop) => a.route-next data-route=(route.id) href=(href(context, &stop.target, Some(route))) {
-                small { "Next on “" (inline_markup(&route.title)) "”: stop " (index + 2) " of " (route.stops.len()) }
+                small { "Next on “" (title) "”: stop " (index + 2) " of " (route.stops.len()) }
                 " "
-                strong { (inline_markup(&stop.target.title)) }
-                @if let Some(question) = &stop.question { " " em { (inline_markup(question)) } }
+                strong { (target_title(context, &stop.target)) }
+                @if let Some(question) = &stop.question {
+                    " " em { (context.text_of(question, inline_markup(question))) }
+                }
             },
             None => a.route-next data-route=(route.id) href=(context.links.to("#ways-in")) {
-                small { "That was the last stop of “" (inline_markup(&route.title)) "”" } " "
+                small { "That was the last stop of “" (title) "”" } " "
                 strong { "Choose where to go next" }
             },
         }

@@ -4,7 +4,7 @@
 
 use std::collections::BTreeSet;
 
-use course::{Course, LabBlock, Page};
+use course::{Course, LabBlock, Origin, Page};
 use labs::{Control, Lab, Size};
 use maud::{DOCTYPE, Markup, PreEscaped, html};
 
@@ -12,8 +12,8 @@ use super::{playground, redirect};
 use crate::assets::bundles;
 use crate::blocks::figure;
 use crate::components::context::Context;
-use crate::components::document;
 use crate::components::icons::icon;
+use crate::components::{credit, document, language};
 use crate::error::Error;
 use crate::paths;
 use crate::urls::SiteUrl;
@@ -147,17 +147,22 @@ fn render_lab(context: &Context, frame: &Frame) -> Result<String, Error> {
         meta property="og:description" content=(lab.caption);
         meta property="og:image" content=(url.join(image_file));
     };
+    let origin = course.lesson(source.id).map_or(source.page.origin, |lesson| credit::origin(context, lesson));
+    let language =
+        context.language_of(source.lesson_title.unwrap_or(&course.title)).filter(|_| origin != Origin::Stock);
+    let content = html! { h1.vh { (lab.title) } (poster(context, &lab, block)?) };
     let body = html! {
-        main { h1.vh { (lab.title) } (poster(context, &lab, block)?) }
+        main { (language::mark_blocks(language, content)) }
         footer.frame-from {
             @if let Some(title) = source.lesson_title {
                 "Lab " (lab.number.replace('-', "·")) " of "
-                a href=(source_url) target="_blank" data-back { (title) } ", a lesson of "
-                a href=(links.to(paths::HOME)) target="_blank" { (course.title) }
+                a href=(source_url) target="_blank" data-back { (context.title(title)) } ", a lesson of "
+                a href=(links.to(paths::HOME)) target="_blank" { (context.title(&course.title)) }
             } @else {
-                "From " a href=(source_url) target="_blank" data-back { (course.title) }
-                ", a course on distributed systems"
+                "From " a href=(source_url) target="_blank" data-back { (context.title(&course.title)) }
+                @if context.is_cutset() { ", a course on distributed systems" }
             }
+            @if let Some(credit) = credit::sentence("It is", origin) { ". " (credit) }
         }
     };
     Ok(frame_document(context, &lab.title, &chunks, &preview_tags, &body))
@@ -171,7 +176,7 @@ fn render_playground(context: &Context) -> Result<String, Error> {
         main data-playground { (playground::poster()?) }
         footer.frame-from {
             "From " a href=(links.to(paths::PLAYGROUND)) target="_blank" data-back { "the playground" } " of "
-            a href=(links.to(paths::HOME)) target="_blank" { (course.title) }
+            a href=(links.to(paths::HOME)) target="_blank" { (context.title(&course.title)) }
         }
     };
     let chunks = assets.chunk_names();

@@ -1,34 +1,45 @@
 //! The glossary: every term that the course defines, with the lesson that introduces it.
 
-use course::Term;
+use course::{Origin, Term};
 use maud::{Markup, html};
 
 use crate::components::context::Context;
 use crate::components::document::{self, PageMeta};
-use crate::components::navigation;
 use crate::components::text::lesson_html;
+use crate::components::{credit, navigation};
 
 pub(super) fn render(context: &Context) -> String {
-    let deck = "What the words of this course mean, and which lesson introduces them.";
+    let has_terms = !context.course.glossary.is_empty();
+    let deck = if has_terms {
+        "What the words of this course mean, and which lesson introduces them."
+    } else {
+        "This course defines no terms."
+    };
     let body = html! {
         a.skip href="#text" { "Skip to the text" }
         (navigation::header(context))
-        main.lesson id="text" {
+        main.lesson.is-document[!context.is_cutset()] id="text" {
             header.lesson-head {
                 div {
                     h1 { "Glossary" }
                     p.deck { (deck) }
                 }
             }
-            (term_list(context))
+            @if has_terms { (term_list(context)) }
         }
         (navigation::footer(context))
     };
-    document::render(context, &PageMeta::new(context, "Glossary", deck), &body)
+    document::render(context, &PageMeta { is_indexed: has_terms, ..PageMeta::new(context, "Glossary", deck) }, &body)
 }
 
 pub(super) fn term_list(context: &Context) -> Markup {
-    html! { dl.glossary { @for term in &context.course.glossary { (entry(context, term)) } } }
+    let terms = &context.course.glossary;
+    let has_stock_terms = terms.iter().any(|term| credit::is_stock_text(context, &term.definition));
+    let credit = credit::sentence("Definitions marked * are", Origin::Stock).filter(|_| has_stock_terms);
+    html! {
+        dl.glossary { @for term in terms { (entry(context, term)) } }
+        @if let Some(credit) = credit { p.credit { (credit) } }
+    }
 }
 
 fn entry(context: &Context, term: &Term) -> Markup {
@@ -39,9 +50,13 @@ fn entry(context: &Context, term: &Term) -> Markup {
     let synonyms: Vec<&str> = term.aliases.iter().map(String::as_str).filter(|form| !is_plural(form)).collect();
     html! {
         div id=(term.id) {
-            dt { (term.term) @if !synonyms.is_empty() { small { " also " (synonyms.join(", ")) } } }
+            dt {
+                (context.text_of(&term.definition, &term.term))
+                @if !synonyms.is_empty() { small { " also " (context.text_of(&term.definition, synonyms.join(", "))) } }
+            }
             dd {
-                (lesson_html(&term.definition))
+                (context.text_of(&term.definition, lesson_html(&term.definition)))
+                @if credit::is_stock_text(context, &term.definition) { "*" }
                 @if let Some(entry) = context.course.entry(&term.lesson) {
                     " "
                     @match &entry.lesson {

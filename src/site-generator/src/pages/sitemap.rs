@@ -19,6 +19,7 @@ fn indexed_paths(course: &Course) -> Vec<String> {
     let mut indexed = vec![paths::HOME.to_owned()];
     indexed.extend(course.lessons().map(Lesson::path));
     indexed.extend([paths::CONTENTS, paths::GLOSSARY, paths::PLAYGROUND].map(str::to_owned));
+    indexed.retain(|path| path != paths::GLOSSARY || !course.glossary.is_empty());
     if course.workshops.is_some() {
         indexed.push(paths::WORKSHOPS.to_owned());
     }

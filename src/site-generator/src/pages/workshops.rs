@@ -6,8 +6,8 @@ use maud::{Markup, PreEscaped, html};
 use super::timetable::{self, Slot};
 use crate::components::context::Context;
 use crate::components::document::{self, PageMeta};
-use crate::components::navigation;
 use crate::components::text::{inline_markup, replace_subscripts};
+use crate::components::{credit, language, navigation};
 use crate::paths;
 
 pub(super) fn render(context: &Context, workshops: &Workshops) -> String {
@@ -19,6 +19,8 @@ pub(super) fn render(context: &Context, workshops: &Workshops) -> String {
             Block::Lab(_) | Block::History(_) | Block::Prediction(_) | Block::Notes(_) | Block::Worksheet(_) => {}
         }
     }
+    let language = context.language_of(&workshops.deck);
+    let prose = language::mark_blocks(language, PreEscaped(prose)).into_string();
     let tracks = html! {
         @for (index, track) in workshops.tracks.iter().enumerate() { (track_table(context, index, track)) }
     };
@@ -26,28 +28,33 @@ pub(super) fn render(context: &Context, workshops: &Workshops) -> String {
     let body = html! {
         a.skip href="#text" { "Skip to the text" }
         (navigation::header(context))
-        main.lesson id="text" {
+        main.lesson.is-document[!context.is_cutset()] id="text" {
             header.lesson-head {
                 div {
-                    h1 { (workshops.title) }
-                    p.deck { (workshops.deck) }
+                    h1 { (language::mark_phrase(language, &workshops.title)) }
+                    p.deck { (language::mark_phrase(language, &workshops.deck)) }
                     ul.meta {
                         @for section in &workshops.page.sections {
-                            li { a href={ "#" (section.anchor) } { (section.title) } }
+                            li { a href={ "#" (section.anchor) } { (language::mark_phrase(language, &section.title)) } }
                         }
                     }
                 }
             }
             (PreEscaped(prose))
+            (credit::for_text(context, "Apart from its timetables, this page is", &workshops.deck))
         }
         (navigation::footer(context))
     };
-    document::render(context, &PageMeta::new(context, &workshops.title, &workshops.deck), &body)
+    document::render(
+        context,
+        &PageMeta { language, ..PageMeta::new(context, &workshops.title, &workshops.deck) },
+        &body,
+    )
 }
 
 /// Inserts the tracks at the end of the section `#tracks`, or else at the end of the prose.
 fn insert_tracks(prose: &str, tracks: &Markup) -> String {
-    let start = prose.find("<h2 id=\"tracks\">").map_or(prose.len(), |offset| offset + 1);
+    let start = prose.find("<h2 id=\"tracks\"").map_or(prose.len(), |offset| offset + 1);
     let end = prose[start..].find("<h2 ").map_or(prose.len(), |next| start + next);
     [&prose[..end], &tracks.0, &prose[end..]].concat()
 }
@@ -61,7 +68,9 @@ fn track_table(context: &Context, index: usize, track: &Track) -> Markup {
     let lesson_cell = |slot: &Slot| {
         html! {
             @if let Some(lesson) = context.course.lesson(slot.lesson_id) {
-                a href=(context.links.to(&lesson.path())) { (lesson.meta.number) ". " (lesson.meta.title) }
+                a href=(context.links.to(&lesson.path())) {
+                    (lesson.meta.number) ". " (context.title(&lesson.meta.title))
+                }
                 @if !slot.skipped_anchors.is_empty() {
                     br; small { "Skip: " (section_titles(lesson, slot.skipped_anchors)) }
                 }
@@ -71,8 +80,8 @@ fn track_table(context: &Context, index: usize, track: &Track) -> Markup {
     let total_minutes =
         slots.last().map_or(track.arrival_minutes, |last| last.start_minute + last.minutes + last.break_minutes);
     html! {
-        h3 { (track.title) }
-        @if !track.blurb.is_empty() { p { (inline_markup(&track.blurb)) } }
+        h3 { (context.title(&track.title)) }
+        @if !track.blurb.is_empty() { p { (context.text_of(&track.title, inline_markup(&track.blurb))) } }
         div.table tabindex="0" {
             table {
                 thead { tr { th scope="col" { "At" } th scope="col" { "What" } th scope="col" { "Minutes" } } }
@@ -91,7 +100,7 @@ fn track_table(context: &Context, index: usize, track: &Track) -> Markup {
         }
         p {
             a href=(context.links.to(&format!("{}#{}", paths::PRESENTER, timetable::track_id(index)))) {
-                "Open this track in the presenter’s window" span.vh { ": " (track.title) }
+                "Open this track in the presenter’s window" span.vh { ": " (context.title(&track.title)) }
             }
         }
     }

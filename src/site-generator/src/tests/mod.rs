@@ -4,4 +4,5 @@ mod blocks;
 mod fixture;
 mod lesson_page;
 mod other_pages;
+mod own_course;
 mod site;

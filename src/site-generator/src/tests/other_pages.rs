@@ -66,7 +66,7 @@ fn the_glossary_defines_each_term_and_links_to_its_lesson() {
 fn the_contents_link_to_every_section_and_count_planned_lessons() {
     let html = page("contents/index.html");
     for expected in [
-        "2 lessons, about 1 hour in all; 1 more to come.",
+        "2 lessons, about 40 minutes in all; 1 more to come.",
         "<a href=\"../part/one/#here\">1.1 Here</a>",
         "Lesson &lt;three&gt;",
     ] {

@@ -92,7 +92,7 @@ impl SiteWriter {
         files::write(&out.join("sitemap.xml"), sitemap::render(course, url).as_bytes())?;
         files::write(&out.join("robots.txt"), sitemap::robots_txt(url).as_bytes())?;
         if *asset_source == AssetSource::StockSite {
-            stock::set_web_app_name(out, &course.title)?;
+            stock::set_web_app_name(out, course)?;
         }
         Ok(WrittenPages { pages, changed_count })
     }

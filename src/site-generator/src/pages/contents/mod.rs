@@ -17,6 +17,10 @@ pub(super) fn render(context: &Context) -> String {
     let course = context.course;
     let page_meta = PageMeta::new(context, "Contents", "Every lesson with its sections, its labs and its challenges.");
     let minutes: u32 = course.lessons().map(|lesson| lesson.meta.minutes).sum();
+    let duration = match minutes {
+        ..120 => count_with_noun(minutes.into(), "minute"),
+        _ => count_with_noun(minutes.div_ceil(60).into(), "hour"),
+    };
     let unwritten_count = course.entries().count() - course.lessons().count();
     let body = html! {
         a.skip href="#text" { "Skip to the contents" }
@@ -30,7 +34,7 @@ pub(super) fn render(context: &Context) -> String {
                 h1 { "Contents" }
                 p.deck {
                     (count_with_noun(course.lessons().count() as u64, "lesson")) ", about "
-                    (count_with_noun(minutes.div_ceil(60).into(), "hour")) " in all"
+                    (duration) " in all"
                     @if unwritten_count > 0 { "; " (unwritten_count) " more to come" }
                     ". In " a href=(context.links.to(paths::PLAYGROUND)) { "the playground" }
                     " you can build and break a cluster of your own."
@@ -58,8 +62,8 @@ fn part_section(context: &Context, number: usize, part: &Part) -> Markup {
         section.part-row aria-labelledby=(title_id) {
             h3 id=(title_id) {
                 span.num { @if context.course.parts.len() > 1 { (roman_numeral(number)) } }
-                span.name { (part.title) }
-                small { (part.blurb) }
+                span.name { (context.title(&part.title)) }
+                @if !part.blurb.is_empty() { small { (context.text_of(&part.title, &part.blurb)) } }
             }
             ol start=(part.entries.first().map_or(1, |entry| entry.number)) {
                 @for entry in &part.entries {
@@ -79,7 +83,10 @@ fn entry_row(context: &Context, entry: &Entry) -> Markup {
         html! {
             svg.glyph viewBox="0 0 56 36" aria-hidden="true" { (PreEscaped(lesson_icons::svg_content(&entry.id))) }
             span.n { (entry.number) }
-            span.t { strong { (entry.title) } span { (entry.blurb) } }
+            span.t {
+                strong { (context.title(&entry.title)) }
+                @if !entry.blurb.is_empty() { span { (context.text_of(&entry.title, &entry.blurb)) } }
+            }
             (status)
         }
     };
@@ -106,11 +113,14 @@ fn lesson_outline(context: &Context, lesson: &Lesson) -> Markup {
     let items = outline::items(lesson);
     let numbered = items.iter().filter(|item| !item.number.is_empty());
     let (sections, activities): (Vec<_>, Vec<_>) = numbered.partition(|item| item.kind == outline::Kind::Section);
+    if sections.is_empty() && activities.is_empty() {
+        return html! {};
+    }
     let link = |item: &outline::Item| {
         let href = format!("{}#{}", context.links.to(&lesson.path()), item.anchor);
         html! {
             li {
-                a href=(href) { (item.link_text()) }
+                a href=(href) { (context.text_of(&lesson.meta.title, item.link_text())) }
                 @if let Some(figure_id) = item.challenge_figure_id() {
                     span data-passed-lab={ (lesson.id) "/" (figure_id) } hidden { (icon("ok")) span.vh { ", passed" } }
                 }
@@ -119,8 +129,9 @@ fn lesson_outline(context: &Context, lesson: &Lesson) -> Markup {
     };
     html! {
         div.inside {
-            ul aria-label="Sections" { @for item in sections { (link(item)) } }
-            ul aria-label="Labs and challenges" { @for item in activities { (link(item)) } }
+            @for (label, items) in [("Sections", sections), ("Labs and challenges", activities)] {
+                @if !items.is_empty() { ul aria-label=(label) { @for item in items { (link(item)) } } }
+            }
         }
     }
 }

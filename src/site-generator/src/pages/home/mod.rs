@@ -1,30 +1,35 @@
 //! The home page: a live lab, suggestions for where to start, the list of lessons, and a section for workshop hosts.
 
+mod own_course;
 mod route_chart;
 pub(crate) mod starting_points;
 
-use course::{Block, Entry, Part};
+use course::{Block, Entry, Origin, Part};
 use maud::{Markup, PreEscaped, html};
 
 use super::repairs;
+use crate::assets::bundles;
 use crate::blocks::{figure, prediction};
 use crate::components::context::Context;
 use crate::components::document::{self, PageMeta};
 use crate::components::format::{format_range, roman_numeral};
 use crate::components::icons::icon;
 use crate::components::text::replace_subscripts;
-use crate::components::{navigation, progress};
+use crate::components::{language, navigation, progress};
 use crate::error::Error;
 use crate::paths;
 
 pub(super) fn render(context: &Context) -> Result<String, Error> {
     let course = context.course;
     let tagline = if context.is_cutset() { ": distributed systems, taken apart" } else { "" };
+    let featured_lesson = own_course::featured_lab(course).map(|(lesson, _)| &lesson.id);
+    let description = [&course.home.deck, &course.promise].into_iter().find(|text| !text.is_empty());
     let page_meta = PageMeta {
         title: format!("{}{tagline}", course.title),
-        description: &course.home.deck,
+        description: description.unwrap_or(&course.title),
+        language: course.authorship.language.as_ref(),
         is_indexed: true,
-        has_labs: course.home.page.labs().next().is_some(),
+        has_labs: featured_lesson.is_some() || blocks(context).iter().any(|block| matches!(block, Block::Lab(_))),
         // The home page names every chunk, because a later run reads their names back from it (`assets::trunk`).
         chunks: context.assets.chunk_names(),
         body_class: Some("home"),
@@ -40,29 +45,42 @@ pub(super) fn render(context: &Context) -> Result<String, Error> {
             }
             nav.site aria-label="Site" {
                 a href=(context.links.to(paths::CONTENTS)) { "Contents" }
-                a href=(context.links.to(paths::PLAYGROUND)) { "Playground" }
+                @if context.is_cutset() { a href=(context.links.to(paths::PLAYGROUND)) { "Playground" } }
                 @if !course.repairs.is_empty() { a href=(context.links.to(paths::REPAIRS)) { "Repairs" } }
-                a href="#workshops" { "For workshops" }
+                @if context.is_cutset() { a href="#workshops" { "For workshops" } }
             }
             div.bar-tools { (navigation::tool_buttons(context.assets)) }
         }
-        main.page {
-            h1.vh { (course.title) }
+        // *Share* reads `data-lesson` to find the lab's frame.
+        main.page.is-own[!context.is_cutset()] data-lesson=[featured_lesson] {
+            h1.vh { (context.title(&course.title)) }
             (hero(context)?)
+            @if !context.is_cutset() { (own_course::contents(context)) }
             (starting_points::routes(context))
             (starting_points::symptoms(context))
             (repairs::home_section(context))
-            (contents(context))
-            (workshops(context))
+            @if context.is_cutset() {
+                (contents(context))
+                (workshops(context))
+            } @else {
+                (own_course::workshops(context))
+                script type="module" src=(context.bundle_url(&bundles::OWN_COURSE, "forward-run.js")) {}
+            }
         }
         (navigation::footer(context))
     };
     Ok(document::render(context, &page_meta, &body))
 }
 
+/// Returns the blocks of the course's own `home.md`, if it has one.
+fn blocks<'a>(context: &Context<'a>) -> &'a [Block] {
+    let page = &context.course.home.page;
+    if page.origin == Origin::Stock { &[] } else { &page.body }
+}
+
 /// Renders `home.md`: its last lab as the banner, followed by its other blocks.
 fn hero(context: &Context) -> Result<Markup, Error> {
-    let home = &context.course.home;
+    let language = context.course.authorship.language.as_ref();
     let mut prose = String::new();
     let buttons = html! {
         @if let Some(lesson) = context.course.lessons().next() {
@@ -70,18 +88,11 @@ fn hero(context: &Context) -> Result<Markup, Error> {
         }
         (starting_points::summary(context.course))
     };
-    // This banner is used if there is no lab.
-    let mut banner = html! {
-        header.home-head {
-            p.own-title aria-hidden="true" { (context.course.title) }
-            p.promise { (home.deck) }
-            div.hero-go { (buttons) }
-        }
-    };
-    for block in &home.page.body {
+    let mut banner = own_course::banner(context, &buttons)?;
+    for block in blocks(context) {
         match block {
             Block::Html(html) => prose.push_str(&replace_subscripts(html)),
-            Block::Lab(block) => banner = figure::hero_lab(context, block, &buttons)?,
+            Block::Lab(block) => banner = language::mark_blocks(language, figure::hero_lab(context, block, &buttons)?),
             // `course::checks::unsupported_blocks` warns the author about these.
             Block::Notes(_) | Block::Worksheet(_) => {}
             Block::History(block) => prose.push_str(&figure::history_exercise(&block.exercise, None).into_string()),
@@ -90,7 +101,7 @@ fn hero(context: &Context) -> Result<Markup, Error> {
     }
     Ok(html! {
         (banner)
-        @if !prose.trim().is_empty() { div.lead { (PreEscaped(prose)) } }
+        @if !prose.trim().is_empty() { div.lead { (language::mark_blocks(language, PreEscaped(prose))) } }
     })
 }
 
@@ -100,14 +111,8 @@ fn contents(context: &Context) -> Markup {
     let lesson_count = course.entries().count();
     html! {
         section.home-section id="contents" aria-labelledby="contents-title" {
-            h2 id="contents-title" { @if lesson_count == 1 { "The lesson" } @else { "All " (lesson_count) " lessons" } }
-            @if let [part] = &course.parts[..] {
-                ol.listing.only-part { @for entry in &part.entries { li { (entry_line(context, entry)) } } }
-            } @else {
-                div.part-lists {
-                    @for (number, part) in (1..).zip(&course.parts) { (part_list(context, number, part)) }
-                }
-            }
+            h2 id="contents-title" { "All " (lesson_count) " lessons" }
+            div.part-lists { @for (number, part) in (1..).zip(&course.parts) { (part_list(context, number, part)) } }
             p.see-also {
                 "Read in order or not: each lesson names the ones it builds on. See also "
                 a href=(context.links.to(paths::CONTENTS)) { "all sections, labs and challenges" } ", "
@@ -178,11 +183,10 @@ fn workshops(context: &Context) -> Markup {
             h2 id="workshops-title" { "For workshops" }
             div.w-main {
                 p.w-lead {
-                    @if context.is_cutset() { "Cutset" } @else { "This course" }
-                    " is a folder of static files. Put it on any web server, or serve it to a room from the \
+                    "Cutset is a folder of static files. Put it on any web server, or serve it to a room from the \
                     laptop that you present from."
                 }
-                pre { code { "./cutset serve " @if !context.is_cutset() { "FOLDER " } "--bind 0.0.0.0" } }
+                pre { code { "./cutset serve --bind 0.0.0.0" } }
                 @if context.course.workshops.is_some() {
                     p { a href=(context.links.to(paths::WORKSHOPS)) { "What a host needs to know" } }
                 }

@@ -24,13 +24,17 @@ pub(crate) fn summary(course: &Course) -> Markup {
         _ => "a shorter route".to_owned(),
     });
     let has_symptoms = !course.symptoms.is_empty();
+    if minutes.len() <= 1 && route_label.is_none() && !has_symptoms && course.repairs.is_empty() {
+        return html! {};
+    }
     html! {
         p.hero-ways {
             @if minutes.len() > 1 {
                 @let (shortest, median) = (minutes[0], minutes[minutes.len() / 2]);
+                @let longest = minutes[minutes.len() - 1];
                 span.size {
                     (minutes.len()) " lessons, "
-                    @if minutes.len() <= 6 || shortest * 3 < median {
+                    @if minutes.len() <= 6 || shortest * 3 < median || median * 3 < longest {
                         "about " (round_to_five(minutes.iter().sum())) " minutes in all. "
                     } @else {
                         "about " (round_to_five(median)) " minutes each. "
@@ -69,14 +73,15 @@ pub(super) fn routes(context: &Context) -> Markup {
 
 fn route_card(context: &Context, route: &Route) -> Markup {
     let link = |target: &Target| route_links::href(context, target, Some(route));
+    let authored = |text: &str| context.text_of(text, inline_markup(text));
     let stops = html! {
         ol.listing {
             @for Stop { target, question } in &route.stops {
                 li {
                     a.listed href=(link(target)) {
                         b { (target.number) } " "
-                        span { (inline_markup(&target.title)) } " " small { (target_duration(target)) }
-                        @if let Some(question) = question { " " em { (inline_markup(question)) } }
+                        span { (route_links::target_title(context, target)) } " " small { (target_duration(target)) }
+                        @if let Some(question) = question { " " em { (authored(question)) } }
                     }
                 }
             }
@@ -84,15 +89,21 @@ fn route_card(context: &Context, route: &Route) -> Markup {
         @if let Some(Stop { target, .. }) = route.stops.first() {
             a.btn href=(link(target)) {
                 @if target.section.is_some() {
-                    span { "Start with “" (inline_markup(&target.title)) "”" }
+                    span { "Start with “" (route_links::target_title(context, target)) "”" }
                 } @else {
                     "Start with lesson " (target.number)
                 }
             }
         }
     };
-    let blurb = route.blurb.clone().unwrap_or_else(|| default_blurb(route));
-    card(&format!("stops-{}", route.id), &route.title, &blurb, &route_chart::for_route(context.course, route), &stops)
+    let blurb = route.blurb.as_deref().map_or_else(|| inline_markup(&default_blurb(route)), authored);
+    card(
+        &format!("stops-{}", route.id),
+        &authored(&route.title),
+        &blurb,
+        &route_chart::for_route(context.course, route),
+        &stops,
+    )
 }
 
 /// Describes a route by its length: "Five lessons, 3 h 30 min."
@@ -114,7 +125,8 @@ fn whole_course_card(context: &Context) -> Markup {
             @for (number, part) in (1..).zip(&course.parts) {
                 li {
                     a.listed href=(context.links.to(&format!("contents/#part-{}", part.id))) {
-                        b { (roman_numeral(number)) } " " span { (part.title) } " " small { (part_duration(part)) }
+                        b { (roman_numeral(number)) } " " span { (context.title(&part.title)) } " "
+                        small { (part_duration(part)) }
                     }
                 }
             }
@@ -124,17 +136,17 @@ fn whole_course_card(context: &Context) -> Markup {
         }
     };
     let blurb = format!("{}, {time}.", count_with_noun(course.lessons().count() as u64, "lesson"));
-    card("all-parts", "The whole course", &blurb, &route_chart::for_whole_course(course), &parts)
+    card("all-parts", &html! { "The whole course" }, &html! { (blurb) }, &route_chart::for_whole_course(course), &parts)
 }
 
-fn card(id: &str, title: &str, blurb: &str, chart: &Markup, stops: &Markup) -> Markup {
+fn card(id: &str, title: &Markup, blurb: &Markup, chart: &Markup, stops: &Markup) -> Markup {
     html! {
         div.way-in {
             div.fold-head {
-                h3 { (inline_markup(title)) }
-                p { (inline_markup(blurb)) }
+                h3 { (title) }
+                p { (blurb) }
                 (chart)
-                (disclosure(id, &html! { span.vh { "Stops of “" (inline_markup(title)) "”" } }))
+                (disclosure(id, &html! { span.vh { "Stops of “" (title) "”" } }))
             }
             div.way-stops id=(id) { (stops) }
         }
@@ -150,10 +162,11 @@ pub(super) fn symptoms(context: &Context) -> Markup {
             @for Symptom { text, target, .. } in symptoms {
                 li {
                     a href=(route_links::href(context, target, None)) {
-                        q { (inline_markup(text)) } " "
+                        q { (context.text_of(text, inline_markup(text))) } " "
                         small {
                             b { (target.number) } " "
-                            span { (inline_markup(&target.title)) } " " span.min { (target_duration(target)) }
+                            span { (route_links::target_title(context, target)) } " "
+                            span.min { (target_duration(target)) }
                         }
                     }
                 }

@@ -1,6 +1,6 @@
 //! The sections that follow a lesson's body.
 
-use course::{Lesson, Origin, Source};
+use course::{Lesson, Source};
 use maud::{Markup, html};
 
 use crate::components::context::Context;
@@ -68,18 +68,6 @@ fn citation(source: &Source) -> Markup {
             @if !source.venue.is_empty() { ", " (source.venue) }
             "."
             @if !source.note.is_empty() { " " span { (source.note) } }
-        }
-    }
-}
-
-/// The attribution that the stock lessons' licence requires.
-pub(super) fn attribution(origin: Origin) -> Markup {
-    html! {
-        @if origin != Origin::Own {
-            p.credit {
-                "This lesson is " @if origin == Origin::Adapted { "adapted " } "from Cutset, by The Cutset authors, "
-                a href="https://creativecommons.org/licenses/by/4.0/" rel="license noreferrer" { "CC BY 4.0" } "."
-            }
         }
     }
 }

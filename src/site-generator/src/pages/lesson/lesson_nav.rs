@@ -16,14 +16,16 @@ pub(super) fn header(context: &Context, current: &Lesson) -> Markup {
     let lesson_count = context.course.entries().count();
     html! {
         header.bar {
-            div.bar-start { (navigation::wordmark(context)) (section_menu(current)) }
-            nav.course aria-label="Course" {
+            div.bar-start { (navigation::wordmark(context)) (section_menu(context, current)) }
+            nav.course aria-label="Course" hidden[lesson_count == 1] {
                 details.bar-menu {
                     summary { span { "Lesson " (current.meta.number) " of " (lesson_count) } }
                     ol.has-parts[parts.len() > 1] {
                         @for (number, part) in (1..).zip(parts) {
                             li {
-                                @if parts.len() > 1 { b { "Part " (roman_numeral(number)) ": " (part.title) } }
+                                @if parts.len() > 1 {
+                                    b { "Part " (roman_numeral(number)) ": " (context.title(&part.title)) }
+                                }
                                 ol { @for entry in &part.entries { li { (menu_entry(context, current, entry)) } } }
                             }
                         }
@@ -39,7 +41,7 @@ pub(super) fn header(context: &Context, current: &Lesson) -> Markup {
 }
 
 fn menu_entry(context: &Context, current: &Lesson, entry: &Entry) -> Markup {
-    let name = format!("{}. {}", entry.number, entry.title);
+    let name = html! { (entry.number) ". " (context.title(&entry.title)) };
     html! {
         @match &entry.lesson {
             Some(lesson) if lesson.id == current.id => a href="#text" aria-current="page" { (name) },
@@ -52,17 +54,22 @@ fn menu_entry(context: &Context, current: &Lesson, entry: &Entry) -> Markup {
 }
 
 /// The menu of sections and challenges. A script keeps its label set to the section being read.
-fn section_menu(lesson: &Lesson) -> Markup {
-    let items = outline::items(lesson);
+fn section_menu(context: &Context, lesson: &Lesson) -> Markup {
+    let mut items = outline::items(lesson);
+    items.retain(|item| matches!(item.kind, Kind::Section | Kind::Challenge));
+    if items.is_empty() {
+        return html! {};
+    }
+    let language = context.language_of(&lesson.meta.title);
     html! {
         nav.toc aria-label="On this page" {
             details.bar-menu {
                 summary { span data-here { "On this page" } }
                 ol {
-                    @for item in items.iter().filter(|item| matches!(item.kind, Kind::Section | Kind::Challenge)) {
+                    @for item in &items {
                         li {
                             a href={ "#" (item.anchor) } {
-                                @if item.title.is_empty() { (item.link_text()) } @else { (item.title) }
+                                @if item.title.is_empty() { (item.link_text()) } @else { (item.marked_title(language)) }
                             }
                         }
                     }
@@ -84,7 +91,7 @@ pub(super) fn previous_and_next(context: &Context, current: &Lesson) -> Markup {
                         (label) ": lesson " (lesson.meta.number)
                         @if lesson.meta.number.abs_diff(current.meta.number) > 1 { " (the gap is still to be written)" }
                     }
-                    strong { (lesson.meta.title) }
+                    strong { (context.title(&lesson.meta.title)) }
                 }
             } @else {
                 a class=(class) href=(context.links.to(paths::CONTENTS)) { small { (label) } strong { "Contents" } }
@@ -93,7 +100,7 @@ pub(super) fn previous_and_next(context: &Context, current: &Lesson) -> Markup {
     };
     html! {
         nav.turn aria-label="Lessons" {
-            (link(previous, "Before", "before"))
+            @if previous.or(next).is_some() { (link(previous, "Before", "before")) }
             (link(next, "Next", "next"))
             (route_links::after_lesson(context, current))
         }

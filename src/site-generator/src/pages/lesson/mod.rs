@@ -1,6 +1,7 @@
 //! A lesson's page. This module adds everything around the body, which [`crate::blocks`] renders.
 
 mod closing;
+pub(super) mod document_layout;
 mod lesson_nav;
 mod title;
 
@@ -12,25 +13,37 @@ use crate::blocks;
 use crate::blocks::columns::{self, Opening};
 use crate::components::context::Context;
 use crate::components::document::{self, PageMeta};
-use crate::components::{navigation, print_options, route_links};
+use crate::components::{credit, language, navigation, print_options, route_links};
 use crate::error::Error;
 use crate::paths;
 
 pub(super) fn render(context: &Context, lesson: &Lesson) -> Result<String, Error> {
     let required = blocks::requirements(&lesson.page.body);
+    let description = match lesson.meta.deck.as_str() {
+        "" => format!("Lesson {} of {}", lesson.meta.number, context.course.title),
+        deck => deck.to_owned(),
+    };
     let page_meta = PageMeta {
         has_labs: !required.wasm_chunks.is_empty(),
         chunks: required.wasm_chunks,
         lesson_id: Some(&lesson.id),
-        ..PageMeta::new(context, &lesson.meta.title, &lesson.meta.deck)
+        language: context.language_of(&lesson.meta.title),
+        ..PageMeta::new(context, &lesson.meta.title, &description)
     };
-    let whole_course_link = html! { a href=(context.links.to(paths::WHOLE_COURSE)) { "The whole course on one page" } };
+    let whole_course_link = html! {
+        @if context.course.lessons().count() > 1 {
+            a href=(context.links.to(paths::WHOLE_COURSE)) { "The whole course on one page" }
+        }
+    };
+    let is_document = document_layout::is_document(context, lesson);
     let body = html! {
         a.skip href="#text" { "Skip to the text" }
         (lesson_nav::header(context, lesson))
-        main.lesson id="text" {
+        main class=(document_layout::classes(context, lesson)) id="text" {
             (article(context, lesson)?)
-            (print_options::render(&print_options::FOR_LESSON, &whole_course_link))
+            // It follows the text, so that the skip link skips it. The header has the same links for the keyboard.
+            @if is_document { (document_layout::sidebar(context, lesson)) }
+            (print_options::render(&print_options::FOR_LESSON, &[lesson], &whole_course_link))
             (lesson_nav::previous_and_next(context, lesson))
         }
         (navigation::footer(context))
@@ -49,14 +62,20 @@ pub(super) fn article(context: &Context, lesson: &Lesson) -> Result<Markup, Erro
     let title = title::render(context, lesson).into_string();
     // A newcomer on a phone should see a live picture before having to scroll.
     let opening = if lesson.meta.number == 1 { Opening::FigureFirst } else { Opening::TextFirst };
-    Ok(html! {
-        (PreEscaped(columns::arrange_lesson(&title, fragments, opening)))
+    let body = if document_layout::is_document(context, lesson) {
+        columns::arrange_document(&title, fragments)
+    } else {
+        columns::arrange_lesson(&title, fragments, opening)
+    };
+    let article = html! {
+        (PreEscaped(body))
         (closing::recall_questions(context, lesson))
         (closing::takeaways(lesson))
         (PreEscaped(columns::arrange(practice)))
         (closing::sources(lesson))
-        (closing::attribution(lesson.page.origin))
-    })
+        (credit::for_lesson(context, lesson))
+    };
+    Ok(language::mark_blocks(context.language_of(&lesson.meta.title), article))
 }
 
 fn bundle_tags(context: &Context, bundle: &Bundle) -> Markup {

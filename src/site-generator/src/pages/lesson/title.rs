@@ -5,7 +5,8 @@ use maud::{Markup, html};
 use model::words::count_with_noun;
 
 use crate::components::context::Context;
-use crate::components::format::roman_numeral;
+use crate::components::format::{is_long_title, roman_numeral};
+use crate::components::print_options::has_speaker_notes;
 use crate::components::text::lesson_html;
 use crate::paths;
 
@@ -20,13 +21,14 @@ pub(super) fn render(context: &Context, lesson: &Lesson) -> Markup {
         + lesson.page.histories().filter(|block| block.exercise.challenge.is_some()).count();
     let prerequisites: Vec<&Entry> =
         context.course.entries().map(|(_, entry)| entry).filter(|entry| meta.builds_on.contains(&entry.id)).collect();
+    let is_timed = lesson.page.notes().next().is_some();
     html! {
-        header.lesson-head {
+        header.lesson-head.has-long-title[is_long_title(&meta.title)] {
             p.eyebrow {
                 @if context.course.parts.len() > 1 {
-                    b { "Part " (roman_numeral(part_number)) } (part.title)
+                    b { "Part " (roman_numeral(part_number)) } (context.title(&part.title))
                 } @else {
-                    (context.course.title)
+                    (context.title(&context.course.title))
                 }
             }
             div {
@@ -34,9 +36,12 @@ pub(super) fn render(context: &Context, lesson: &Lesson) -> Markup {
                 @if !meta.deck.is_empty() { p.deck { (meta.deck) } }
                 ul.meta {
                     li { "Lesson " (meta.number) }
-                    li { "About " (meta.minutes) " minutes" }
+                    li { "About " (count_with_noun(meta.minutes.into(), "minute")) }
                     @if let Some(minutes) = lesson.page.practice_minutes() {
-                        li { a href={ "#" (Practice::ANCHOR) } { "Optional practice" } ": " (minutes) " minutes" }
+                        li {
+                            a href={ "#" (Practice::ANCHOR) } { "Optional practice" } ": "
+                            (count_with_noun(minutes as u64, "minute"))
+                        }
                     }
                     @if lab_count > 0 {
                         li {
@@ -50,21 +55,26 @@ pub(super) fn render(context: &Context, lesson: &Lesson) -> Markup {
                             "Builds on "
                             @match &entry.lesson {
                                 Some(lesson) => a href=(context.links.to(&lesson.path())) {
-                                    (entry.number) ". " (entry.title)
+                                    (entry.number) ". " (context.title(&entry.title))
                                 },
-                                None => { (entry.number) ". " (entry.title) " (to come)" }
+                                None => { (entry.number) ". " (context.title(&entry.title)) " (to come)" }
                             }
                         }
                     }
-                }
-                div.meta {
-                    @if !meta.goals.is_empty() {
-                        details.aims id="aims" {
-                            summary { "By the end you can…" }
-                            ul { @for goal in &meta.goals { li { (lesson_html(goal)) } } }
-                        }
+                    @if let Some(url) = context.course.authorship.edit_urls.get(&lesson.id) {
+                        li.edit-link { a href=(url) rel="noreferrer" { "Edit this page" } }
                     }
-                    @if lesson.page.notes().next().is_some() { div.notes-place { (presenter_tools(context, lesson)) } }
+                }
+                @if is_timed || !meta.goals.is_empty() {
+                    div.meta {
+                        @if !meta.goals.is_empty() {
+                            details.aims id="aims" {
+                                summary { "By the end you can…" }
+                                ul { @for goal in &meta.goals { li { (lesson_html(goal)) } } }
+                            }
+                        }
+                        @if is_timed { div.notes-place { (presenter_tools(context, lesson)) } }
+                    }
                 }
             }
         }
@@ -74,16 +84,20 @@ pub(super) fn render(context: &Context, lesson: &Lesson) -> Markup {
 /// The tools for teaching a lesson, collapsed so that they don't distract readers.
 fn presenter_tools(context: &Context, lesson: &Lesson) -> Markup {
     let presenter_url = context.links.to(&format!("{}#{}", paths::PRESENTER, lesson.id));
+    let has_notes = has_speaker_notes(lesson);
     html! {
         details.for-presenters {
             summary { "Teaching this?" }
-            p {
-                label.notes-on { input type="checkbox" id="notes"; " Speaker notes" }
-                " show what to ask and what to point out, in the text."
+            @if has_notes {
+                p {
+                    label.notes-on { input type="checkbox" id="notes"; " Speaker notes" }
+                    " show what to ask and what to point out, in the text."
+                }
             }
             p {
                 "The " a href=(presenter_url) target=(paths::PRESENTER_WINDOW) { "presenter’s window" }
-                " keeps them on your laptop while this page is on the projector."
+                " keeps " @if has_notes { "them" } @else { "the timetable" }
+                " on your laptop while this page is on the projector."
             }
         }
     }

@@ -12,7 +12,7 @@ use super::timetable;
 use crate::assets::bundles;
 use crate::components::context::Context;
 use crate::components::document::{self, PageMeta};
-use crate::components::navigation;
+use crate::components::{credit, language, navigation};
 use crate::paths;
 
 pub(super) fn render(context: &Context) -> String {
@@ -40,7 +40,9 @@ pub(super) fn render(context: &Context) -> String {
                 }
                 nav.talks-list aria-label="The notes of each lesson" {
                     @for lesson in course.lessons() {
-                        a href={ "#" (lesson.id) } { span.no { (lesson.meta.number) } " " (lesson.meta.title) }
+                        a href={ "#" (lesson.id) } {
+                            span.no { (lesson.meta.number) } " " (context.title(&lesson.meta.title))
+                        }
                     }
                 }
             }
@@ -70,14 +72,18 @@ fn tools_placeholder(context: &Context) -> Markup {
 fn lesson_notes(context: &Context, lesson: &Lesson) -> Markup {
     let lesson_url = context.links.to(&lesson.path());
     let title_id = format!("{}-title", lesson.id);
+    let steps = html! { @for step in timetable::lesson_steps(lesson) { (step::render(&step, lesson, &lesson_url)) } };
     html! {
         section.talk id=(lesson.id) aria-labelledby=(title_id) data-minutes=(lesson.meta.minutes)
             data-page=(lesson.path()) data-title=(lesson.meta.title) {
             h2 id=(title_id) {
-                a href=(lesson_url) target=(paths::PROJECTOR_WINDOW) { (lesson.meta.number) ". " (lesson.meta.title) }
+                a href=(lesson_url) target=(paths::PROJECTOR_WINDOW) {
+                    (lesson.meta.number) ". " (context.title(&lesson.meta.title))
+                }
                 small { (lesson.meta.minutes) " min" }
             }
-            ol { @for step in timetable::lesson_steps(lesson) { (step::render(&step, lesson, &lesson_url)) } }
+            ol { (language::mark_blocks(context.language_of(&lesson.meta.title), steps)) }
+            (credit::for_lesson(context, lesson))
         }
     }
 }

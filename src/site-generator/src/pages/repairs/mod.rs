@@ -10,8 +10,8 @@ use crate::assets::bundles;
 use crate::components::context::Context;
 use crate::components::document::{self, PageMeta};
 use crate::components::icons::icon;
-use crate::components::navigation;
 use crate::components::text::inline_markup;
+use crate::components::{credit, navigation};
 use crate::paths;
 
 const DECK: &str = "Each is a short script with a bug. Fix it, and the simulator attacks it with crashes and lost messages. \
@@ -39,7 +39,9 @@ pub(super) fn home_section(context: &Context) -> Markup {
                 ol.listing.home-repairs {
                     @for (number, repair) in (1..).zip(&context.course.repairs) {
                         li {
-                            a.listed href=(repair_url(context, repair)) { b { (number) } " " span { (repair.title) } }
+                            a.listed href=(repair_url(context, repair)) {
+                                b { (number) } " " span { (context.title(&repair.title)) }
+                            }
                         }
                     }
                 }
@@ -59,9 +61,9 @@ pub(super) fn render_list(context: &Context) -> String {
                 @for repair in &context.course.repairs {
                     li {
                         a href=(repair_url(context, repair)) data-repair-id=(repair.id) {
-                            strong { (repair.title) } span.solved { (icon("ok")) "Solved" }
+                            strong { (context.title(&repair.title)) } span.solved { (icon("ok")) "Solved" }
                         }
-                        p { (inline_markup(&repair.task)) }
+                        p { (context.text_of(&repair.title, inline_markup(&repair.task))) }
                     }
                 }
             }
@@ -92,7 +94,11 @@ pub(super) fn render(context: &Context, index: usize) -> String {
         a.skip href="#text" { "Skip to the repair" }
         (header(context, repair))
         main.repair id="text" data-repair=(encode_message(&repair.exercise)) {
-            header.repair-head { h1 { (repair.title) } p { (inline_markup(&repair.task)) } }
+            header.repair-head {
+                h1 { (context.title(&repair.title)) }
+                p { (context.text_of(&repair.title, inline_markup(&repair.task))) }
+                (credit::for_text(context, "This repair is", &repair.title))
+            }
             (script_editor(repair))
             section.repair-attack data-place="attack" aria-label="The attack" {
                 p.needs-script { "Loading the simulator…" }

@@ -5,12 +5,13 @@ mod rewrite;
 use course::{Lesson, Part};
 use maud::{Markup, PreEscaped, html};
 
+use super::lesson::document_layout;
 use super::{glossary, lesson};
 use crate::blocks;
 use crate::components::context::Context;
 use crate::components::document::{self, PageMeta};
-use crate::components::format::{number_word, roman_numeral};
-use crate::components::{navigation, print_options};
+use crate::components::format::{is_long_title, number_word, roman_numeral};
+use crate::components::{credit, navigation, print_options};
 use crate::error::Error;
 use crate::paths;
 use crate::util::parallel;
@@ -28,6 +29,7 @@ pub(super) fn render(context: &Context) -> Result<String, Error> {
     let glossary = glossary::term_list(context).into_string();
     let chapters = parallel::try_map(&lessons, |lesson| chapter(context, lesson))?;
     let required = blocks::requirements(lessons.iter().flat_map(|lesson| &lesson.page.body));
+    let are_documents = lessons.iter().all(|lesson| document_layout::is_document(context, lesson));
     let body = html! {
         // Blocks aren't interactive on this page, so they need only their styles.
         @for bundle in &required.bundles {
@@ -36,12 +38,13 @@ pub(super) fn render(context: &Context) -> Result<String, Error> {
         a.skip href="#text" { "Skip to the text" }
         (navigation::header(context))
         main id="text" {
-            div.lesson {
-                header.lesson-head {
+            div.lesson.is-document[are_documents] {
+                header.lesson-head.has-long-title[is_long_title(&course.title)] {
                     div {
-                        h1 { (course.title) }
-                        p.deck { (course.promise) }
+                        h1 { (context.title(&course.title)) }
+                        @if !course.promise.is_empty() { p.deck { (context.title(&course.promise)) } }
                         ul.meta {
+                            @if let Some(byline) = credit::byline(context) { li { (byline) } }
                             li { "The whole course on one page" }
                             li {
                                 (number_word(chapters.len())) @if chapters.len() == 1 { " lesson" } @else { " lessons" }
@@ -49,17 +52,19 @@ pub(super) fn render(context: &Context) -> Result<String, Error> {
                         }
                     }
                 }
-                (print_options::render(&print_options::FOR_WHOLE_COURSE, &html! {}))
+                (print_options::render(&print_options::FOR_WHOLE_COURSE, &lessons, &html! {}))
                 nav.whole-toc aria-labelledby="toc" {
                     h2 id="toc" { "Contents" }
-                    @for (number, part) in (1..).zip(&course.parts) { (part_contents(number, part)) }
-                    p { a href="#glossary" { "Glossary" } }
+                    @for (number, part) in (1..).zip(&course.parts) { (part_contents(context, number, part)) }
+                    @if !course.glossary.is_empty() { p { a href="#glossary" { "Glossary" } } }
                 }
             }
             @for chapter in &chapters { (chapter) }
-            article.lesson id="glossary" {
-                header.lesson-head { div { h1 { "Glossary" } } }
-                (PreEscaped(rewrite::as_chapter(context, "glossary", &glossary)))
+            @if !course.glossary.is_empty() {
+                article.lesson.is-document[are_documents] id="glossary" {
+                    header.lesson-head { div { h1 { "Glossary" } } }
+                    (PreEscaped(rewrite::as_chapter(context, "glossary", &glossary)))
+                }
             }
         }
         (navigation::footer(context))
@@ -68,23 +73,29 @@ pub(super) fn render(context: &Context) -> Result<String, Error> {
 }
 
 /// Lists a part's written lessons with their sections.
-fn part_contents(number: usize, part: &Part) -> Markup {
+fn part_contents(context: &Context, number: usize, part: &Part) -> Markup {
     html! {
         @if part.entries.iter().any(|entry| entry.lesson.is_some()) {
-            h3 { (roman_numeral(number)) ". " (part.title) }
+            @if context.course.parts.len() > 1 { h3 { (roman_numeral(number)) ". " (context.title(&part.title)) } }
             ol {
                 @for lesson in part.entries.iter().filter_map(|entry| entry.lesson.as_ref()) {
                     li {
-                        a href={ "#" (lesson.id) } { b { (lesson.meta.number) } " " (lesson.meta.title) }
-                        ul {
-                            @for section in &lesson.page.sections {
-                                li {
-                                    a href={ "#" (lesson.id) "/" (section.anchor) } {
-                                        b { (section.number) } " " (section.title)
-                                    }
-                                }
-                            }
-                        }
+                        a href={ "#" (lesson.id) } { b { (lesson.meta.number) } " " (context.title(&lesson.meta.title)) }
+                        @if !lesson.page.sections.is_empty() { (section_list(context, lesson)) }
+                    }
+                }
+            }
+        }
+    }
+}
+
+fn section_list(context: &Context, lesson: &Lesson) -> Markup {
+    html! {
+        ul {
+            @for section in &lesson.page.sections {
+                li {
+                    a href={ "#" (lesson.id) "/" (section.anchor) } {
+                        b { (section.number) } " " (context.text_of(&lesson.meta.title, &section.title))
                     }
                 }
             }
@@ -97,5 +108,5 @@ fn chapter(context: &Context, lesson: &Lesson) -> Result<Markup, Error> {
         let article = lesson::article(&context.for_page(&lesson.path()), lesson)?;
         Ok(rewrite::as_chapter(context, &lesson.id, &article.into_string()))
     })?;
-    Ok(html! { article.lesson id=(lesson.id) { (PreEscaped(content)) } })
+    Ok(html! { article class=(document_layout::classes(context, lesson)) id=(lesson.id) { (PreEscaped(content)) } })
 }

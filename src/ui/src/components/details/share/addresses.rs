@@ -44,7 +44,7 @@ impl SharedRun {
         }
         let run = link.split_once('#').and_then(|(_, fragment)| fragment.split_once('&')).map_or("", |(_, run)| run);
         let published = published_root_url();
-        let lesson = find_in_page("body").and_then(|body| body.get_attribute("data-lesson"));
+        let lesson = find_in_page(":is(body, main)[data-lesson]").and_then(|page| page.get_attribute("data-lesson"));
         let frame = format!(
             "{}embed/{}/{}/{}/{}{theme}#{run}",
             published.clone().unwrap_or_else(|| site_root_url().replacen(&own_origin, origin, 1)),
