@@ -3,6 +3,7 @@
 pub(crate) const HOME: &str = "";
 pub(crate) const CONTENTS: &str = "contents/";
 pub(crate) const GLOSSARY: &str = "glossary/";
+pub(crate) const LICENCES: &str = "licences.txt";
 pub(crate) const NOT_FOUND: &str = "404.html";
 pub(crate) const PLAYGROUND: &str = "playground/";
 pub(crate) const PRESENTER: &str = "presenter/";

@@ -67,6 +67,7 @@ pub(crate) fn footer(context: &Context) -> Markup {
             a href=(links.to(if context.course.workshops.is_some() { paths::WORKSHOPS } else { "#workshops" })) {
                 "For workshops"
             }
+            a href=(links.to(paths::LICENCES)) { "Software licences" }
             @if context.is_cutset() {
                 span { "Text: CC BY 4.0. Code: MIT." }
                 span { "Set in Source Serif 4 and IBM Plex." }
