@@ -3,7 +3,6 @@
 use crate::problem::{Diagnostics, Location, ProblemKind};
 use crate::resolve::links::{AnchorKind, AnchorLink, PageLinks};
 
-
 pub(crate) fn check(pages: &[PageLinks], diagnostics: &Diagnostics) {
     for page in pages {
         for link in &page.outgoing {

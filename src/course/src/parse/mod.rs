@@ -12,6 +12,7 @@ mod gfm;
 pub(crate) mod html_tag;
 pub(crate) mod id;
 pub(crate) mod lab;
+pub(crate) mod language;
 pub(crate) mod manifest;
 pub(crate) mod markdown;
 pub(crate) mod numbers;

@@ -32,7 +32,8 @@ impl Bundle {
     }
 }
 
-pub(crate) const ALL: [Bundle; 8] = [ROOM, PROJECTOR, PLAYGROUND, FILE_DROP, EMBED, WORKSHEET, ATTACK, PICTURES];
+pub(crate) const ALL: [Bundle; 9] =
+    [ROOM, PROJECTOR, PLAYGROUND, FILE_DROP, EMBED, WORKSHEET, ATTACK, OWN_COURSE, PICTURES];
 
 /// Styles a course's pictures and its logo.
 pub(crate) const PICTURES: Bundle = Bundle { name: "pictures", scripts: &[], styles: &[("pictures.css", "page")] };
@@ -119,6 +120,16 @@ pub(crate) const ATTACK: Bundle = Bundle {
         ("repair.js", include_str!("../../../page/attack/repair.js")),
     ],
     styles: &[("repair.css", "lab"), ("sequence.css", "lab")],
+};
+
+/// The layouts that only a host's course has.
+pub(crate) const OWN_COURSE: Bundle = Bundle {
+    name: "own-course",
+    scripts: &[
+        ("forward-run.js", include_str!("../../../page/own-course/forward-run.js")),
+        ("sidebar.js", include_str!("../../../page/own-course/sidebar.js")),
+    ],
+    styles: &[("own-course.css", "page")],
 };
 
 #[cfg(test)]

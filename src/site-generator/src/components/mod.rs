@@ -2,9 +2,11 @@
 
 pub(crate) mod branding;
 pub(crate) mod context;
+pub(crate) mod credit;
 pub(crate) mod document;
 pub(crate) mod format;
 pub(crate) mod icons;
+pub(crate) mod language;
 pub(crate) mod navigation;
 pub(crate) mod print_options;
 pub(crate) mod progress;

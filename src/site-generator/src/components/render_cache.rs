@@ -95,6 +95,7 @@ fn is_same_outside_lessons(old: &Course, new: &Course) -> bool {
         let Course {
             title,
             promise,
+            authorship,
             parts,
             home,
             workshops,
@@ -111,7 +112,7 @@ fn is_same_outside_lessons(old: &Course, new: &Course) -> bool {
             .iter()
             .map(|part| (&part.id, &part.title, &part.blurb, part.entries.iter().map(entry_fields).collect::<Vec<_>>()))
             .collect();
-        let branding = (&files.logo, &files.stylesheet, files.has_pictures());
+        let branding = (authorship, &files.logo, &files.stylesheet, files.has_pictures());
         (title, promise, parts, home, workshops, glossary, routes, moved, frozen, repairs.is_empty(), branding)
     }
     shared_fields(old) == shared_fields(new)

@@ -5,4 +5,5 @@ mod fixture;
 mod lesson_page;
 mod markdown;
 mod other_pages;
+mod own_course;
 mod site;

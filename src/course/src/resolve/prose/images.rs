@@ -2,6 +2,7 @@
 
 use std::sync::Arc;
 
+use super::html::escape_attribute;
 use crate::load::{Refusal, picture};
 use crate::parse::address;
 use crate::resolve::links::Linker;
@@ -61,7 +62,7 @@ impl Image<'_> {
         let is_icon = height <= ICON_HEIGHT_MAX && width <= PHONE_COLUMN_WIDTH;
         let class = if is_icon { "image is-inline" } else { "image" };
         let theme = self.theme_class();
-        let alt = escape(self.alt);
+        let alt = escape_attribute(self.alt);
 
         let mut html =
             format!(r#"<img class="{class}{theme}" src="{url}" alt="{alt}" width="{width}" height="{height}""#);
@@ -71,7 +72,7 @@ impl Image<'_> {
             html += &format!(r#" data-percent="{percent}""#);
         }
         if !self.title.is_empty() {
-            html += &format!(r#" title="{}""#, escape(self.title));
+            html += &format!(r#" title="{}""#, escape_attribute(self.title));
         }
         html.push('>');
 
@@ -87,9 +88,11 @@ impl Image<'_> {
         let file_name = address::percent_decode(path.rsplit('/').next().unwrap_or_default());
         let description = [self.alt, self.title, &file_name].into_iter().find(|text| !text.trim().is_empty());
         // The brackets keep a row of badges apart, and show that the words stand in for something.
-        let label = format!("[{}]", escape(description.unwrap_or("picture")));
+        let label = format!("[{}]", escape_attribute(description.unwrap_or("picture")));
         match url {
-            Some(url) if !self.is_in_link => format!(r#"<a href="{}" rel="noopener">{label}</a>"#, escape(&url)),
+            Some(url) if !self.is_in_link => {
+                format!(r#"<a href="{}" rel="noopener">{label}</a>"#, escape_attribute(&url))
+            }
             _ => label,
         }
     }
@@ -115,17 +118,4 @@ impl Image<'_> {
 
 fn parse_number(text: &str) -> Option<f64> {
     text.trim().parse().ok().filter(|number: &f64| number.is_finite() && *number > 0.0)
-}
-
-/// Also escapes braces and subscript digits, which later steps would replace with markup.
-fn escape(text: &str) -> String {
-    let mut escaped = String::new();
-    for character in text.chars() {
-        match character {
-            '&' | '<' | '>' | '"' | '{' | '₀'..='₉' => escaped += &format!("&#{};", u32::from(character)),
-            _ if character.is_control() => escaped.push(' '),
-            _ => escaped.push(character),
-        }
-    }
-    escaped
 }

@@ -126,16 +126,16 @@ impl<'a> Renderer<'_, 'a> {
                 };
                 cursor.output.push_trusted(self.render_heading(&heading).unwrap_or_default());
             }
-            Tag::Link { link_type, dest_url, .. } => {
+            Tag::Link { link_type, dest_url, title, .. } => {
                 let content = cursor.take_content();
                 let html = if let Some(id) = dest_url.strip_prefix("term:") {
                     cursor.attach_punctuation(self.render_term(Snippet::new(id, location), content))
                 } else if is_control(dest_url) {
                     self.render_control(token, content).unwrap_or_default()
                 } else if *link_type == LinkType::Email {
-                    self.render_link(Snippet::new(&format!("mailto:{dest_url}"), location), content)
+                    self.render_link(Snippet::new(&format!("mailto:{dest_url}"), location), title, content)
                 } else {
-                    self.render_link(Snippet::new(dest_url, location), content)
+                    self.render_link(Snippet::new(dest_url, location), title, content)
                 };
                 cursor.output.push_trusted(html);
             }
@@ -143,7 +143,7 @@ impl<'a> Renderer<'_, 'a> {
                 let alt = &strip_markup(cursor.take_content());
                 let source = Snippet::new(dest_url, location);
                 let image = Image { source, alt, title, width: None, height: None, is_in_link: cursor.is_in_link };
-                cursor.output.push_raw(images::render(&image, self.linker));
+                cursor.output.push_trusted(images::render(&image, self.linker));
             }
             Tag::CodeBlock(kind) => {
                 let info = if let CodeBlockKind::Fenced(info) = kind { info.as_ref() } else { "" };
@@ -170,7 +170,18 @@ impl<'a> Renderer<'_, 'a> {
     fn render_html_tag(&mut self, html: &str, token: &Token<'_>, cursor: &mut Cursor<'_>) {
         let Some(tag) = HtmlTag::parse(html) else { return };
         match (tag.name.as_str(), tag.is_end) {
-            ("img", false) => token.location.advise("img", ""),
+            ("img", false) => {
+                let text = |attribute| tag.attribute(attribute).unwrap_or_default();
+                let image = Image {
+                    source: Snippet::new(text("src"), token.location),
+                    alt: text("alt"),
+                    title: text("title"),
+                    width: tag.attribute("width"),
+                    height: tag.attribute("height"),
+                    is_in_link: cursor.is_in_link,
+                };
+                cursor.output.push_trusted(images::render(&image, self.linker));
+            }
             ("table", false) => cursor.output.push_untrusted_tag(&format!("{TABLE_WRAPPER}{html}")),
             ("table", true) => cursor.output.push_untrusted_tag("</table></div>"),
             _ => cursor.output.push_untrusted_tag(html),
@@ -183,7 +194,7 @@ impl<'a> Renderer<'_, 'a> {
     }
 
     /// Renders an ordinary link. In a link to a lesson, the `#` of `lesson #` becomes that lesson's number.
-    fn render_link(&mut self, address: Snippet<'_>, content: &[Token<'_>]) -> String {
+    fn render_link(&mut self, address: Snippet<'_>, title: &str, content: &[Token<'_>]) -> String {
         let mut label = self.render_within(content, true);
         if let Some(id) = address.text.strip_prefix("lesson:").and_then(|target| target.split('#').next()) {
             if let Some(title) = self.linker.index.omitted_titles.get(id) {
@@ -200,7 +211,8 @@ impl<'a> Renderer<'_, 'a> {
         let Some(url) = self.linker.resolve(address) else { return label };
         let href = escape_attribute(&url);
         let rel = if is_external(address.text) { r#" rel="noopener""# } else { "" };
-        format!(r#"<a href="{href}"{rel}>{label}</a>"#)
+        let title = if title.is_empty() { String::new() } else { format!(r#" title="{}""#, escape_attribute(title)) };
+        format!(r#"<a href="{href}"{rel}{title}>{label}</a>"#)
     }
 
     fn render_term(&mut self, id: Snippet<'_>, content: &[Token<'_>]) -> String {
