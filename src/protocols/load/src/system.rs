@@ -44,7 +44,7 @@ impl System for Load {
             "times it came up",
         ],
         legend: &[
-            (NodeMark::ThinRing, "serves"),
+            (NodeMark::ThinRing, "has room for requests"),
             (NodeMark::DashedRing, "full: refuses what comes"),
             (NodeMark::RingSegment, "arc: a request that it works on"),
             (NodeMark::Dot, "dot: a request that waits"),

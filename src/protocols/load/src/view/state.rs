@@ -6,13 +6,14 @@ use model::view::{Role, Row, RowGroup, RowValue};
 use crate::calls::{Caller, TENTHS_PER_TOKEN};
 use crate::{Client, Message, NodeDisk, Server};
 
+/// A node with room in its queue can still fail every request, so its role doesn't say that it serves them.
 pub(super) fn role_name(server: &Server) -> &'static str {
     if server.has_lost_data() {
         "Without data"
     } else if server.is_queue_full() {
         "Full"
     } else {
-        "Serves"
+        "Server"
     }
 }
 
