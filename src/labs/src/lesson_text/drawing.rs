@@ -44,6 +44,8 @@ pub enum Drawing {
     Throughput,
     /// Latency against utilisation.
     Latency,
+    /// Accepted in lab files, and dropped when they are read: it keeps a lab from getting a scene by default.
+    Network,
 }
 
 impl Drawing {
@@ -78,7 +80,7 @@ impl Drawing {
             Self::Trace => Some(SceneKind::Trace),
             Self::Queue | Self::Load | Self::Traffic => Some(SceneKind::Queue),
             Self::Throughput | Self::Latency => Some(SceneKind::Curve),
-            Self::Logs | Self::Cards | Self::Members => None,
+            Self::Logs | Self::Cards | Self::Members | Self::Network => None,
         }
     }
 }

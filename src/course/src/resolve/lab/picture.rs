@@ -10,6 +10,7 @@ use crate::problem::Location;
 pub(super) fn check_supported(picture: Drawing, scenario: &Scenario, location: Location<'_>) {
     let protocol = &scenario.protocol;
     let is_supported = match picture {
+        Drawing::Network => true,
         Drawing::Load => protocol.tier_count() == 1,
         Drawing::Traffic => protocol.tier_count() > 0,
         Drawing::Logs => protocol.has_leaders(),
@@ -24,23 +25,33 @@ pub(super) fn check_supported(picture: Drawing, scenario: &Scenario, location: L
 
 /// Chooses a scene if the author named none, or only asked for figures.
 pub(super) fn apply_defaults(stake: &mut Stake, scenario: &Scenario) {
+    if stake.picture == Some(Drawing::Network) {
+        stake.picture = None;
+        return;
+    }
     // Logs are drawn by default wherever they are supported.
     if stake.picture == Some(Drawing::Logs) {
         stake.picture = None;
     }
     let wants_only_figures = stake.picture.is_none() && stake.holdings == Some(Holdings::Figures);
     if wants_only_figures || stake.picture == Some(Drawing::Cards) {
-        stake.picture = scenario.start().ok().and_then(|run| Drawing::first_supported_by(&run));
+        stake.picture = first_scene(scenario);
         stake.holdings.get_or_insert(Holdings::Figures);
     }
-    // A system under load has figures only if it has keys or zones, and those have dedicated scenes.
-    if stake.picture.is_none() && scenario.protocol.tier_count() > 0 && !has_figures(scenario) {
+    if stake.picture.is_none() && scenario.protocol.tier_count() > 0 {
+        // The scenes of keys and zones don't show every tier.
         stake.picture = Some(Drawing::Queue);
+    } else if stake.picture.is_none() && stake.holdings.is_none() {
+        stake.picture = first_scene(scenario);
     }
     // Every scene already shows the figures below it.
     if stake.has_scene() && stake.holdings == Some(Holdings::Figures) {
         stake.holdings = None;
     }
+}
+
+fn first_scene(scenario: &Scenario) -> Option<Drawing> {
+    Drawing::first_supported_by(&scenario.start().ok()?)
 }
 
 pub(super) fn has_figures(scenario: &Scenario) -> bool {
@@ -49,6 +60,7 @@ pub(super) fn has_figures(scenario: &Scenario) -> bool {
 
 fn describe_requirement(picture: Drawing) -> &'static str {
     match picture {
+        Drawing::Network => "nothing",
         Drawing::Load => "a system under load with one tier",
         Drawing::Traffic => "a system under load",
         Drawing::Logs => "a protocol with a leader",
