@@ -8,6 +8,7 @@ mod fan_out;
 mod infrastructure;
 mod legibility;
 mod off_the_path;
+mod own_services;
 mod queue;
 mod services;
 mod tight_spaces;

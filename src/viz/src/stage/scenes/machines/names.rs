@@ -109,6 +109,11 @@ impl NameWidths {
     }
 }
 
+fn room_in_ring(ProcessArea { at, half_size: half }: ProcessArea) -> Rect {
+    let half_width = half.x - (half.x - half.y).clamp(INSET.x, 4.0);
+    Rect::around(at, half_width, if half.y < SMALL_FONT_RADIUS { 6.2 } else { half.y - INSET.y })
+}
+
 impl SceneCanvas<'_> {
     /// Writes a name in its mark, abbreviated if `room` is too small. Returns whether it is whole.
     pub(in crate::stage::scenes) fn draw_name_in_mark(
@@ -129,11 +134,13 @@ impl SceneCanvas<'_> {
 
     /// Writes as much of a name as fits its ring, and returns whether that is all of it.
     pub(in crate::stage::scenes) fn draw_name_in_ring(&mut self, id: ProcessId, body: ProcessArea, tone: Tone) -> bool {
-        let ProcessArea { at, half_size: half } = body;
-        let half_width = half.x - (half.x - half.y).clamp(INSET.x, 4.0);
-        let half_height = if half.y < SMALL_FONT_RADIUS { 6.2 } else { half.y - INSET.y };
-        half.y >= NAMED_RADIUS_MIN
-            && self.draw_name_in_mark(id, tone.class(), Rect::around(at, half_width, half_height))
+        body.half_size.y >= NAMED_RADIUS_MIN && self.draw_name_in_mark(id, tone.class(), room_in_ring(body))
+    }
+
+    /// Whether a ring has room for a whole name.
+    pub(in crate::stage::scenes) fn ring_holds_name(&self, id: ProcessId, half_size: Point) -> bool {
+        let room = room_in_ring(ProcessArea { at: Point::default(), half_size });
+        self.metrics.fit_name(&self.process_name(id), "", point(room.width(), room.height())).is_some()
     }
 
     /// Writes a whole name beside its mark.

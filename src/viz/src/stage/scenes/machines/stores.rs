@@ -26,14 +26,18 @@ impl SceneCanvas<'_> {
         point(half_width, if is_one_line { ONE_LINE_HEIGHT } else { TWO_LINE_HEIGHT } / 2.0)
     }
 
+    /// Draws a cylinder without any words.
+    pub(in crate::stage::scenes) fn draw_plain_cylinder(&mut self, id: ProcessId, bounds: Rect, lid: f32, class: &str) {
+        let (d, half_size) = (cylinder_path(bounds, lid), point(bounds.width() / 2.0, bounds.height() / 2.0));
+        self.add_markup(&html! { path.machine-outline.(class).is-down[self.is_down(id)] d=(d) {} });
+        self.register_area_and_badge(id, ProcessArea { at: bounds.centre(), half_size });
+    }
+
     /// Draws a database between two corners, with its name on its lid if it is large, and else on its side.
     pub(in crate::stage::scenes) fn draw_database(&mut self, id: ProcessId, from: Point, to: Point) {
-        let (at, half) = (from.lerp(to, 0.5), point((to.x - from.x) / 2.0, (to.y - from.y) / 2.0));
-        let is_large = half.y > 30.0;
+        let is_large = to.y - from.y > 60.0;
         let lid = if is_large { 12.0 } else { 4.5 };
-        let d = cylinder_path(Rect::between(from, to), lid);
-        self.add_markup(&html! { path.machine-outline.is-plain.is-down[self.is_down(id)] d=(d) {} });
-        self.register_area_and_badge(id, ProcessArea { at, half_size: half });
+        self.draw_plain_cylinder(id, Rect::between(from, to), lid, "is-plain");
         let (top, bottom) =
             if is_large { (from.y, from.y + 2.0 * lid) } else { (from.y + 2.0 * lid - 1.0, to.y - 2.0) };
         if !self.draw_name_in_mark(id, "", Rect { left: from.x + 2.0, top, right: to.x - 2.0, bottom }) {

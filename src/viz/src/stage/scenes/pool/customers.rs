@@ -81,6 +81,16 @@ fn is_held_up(canvas: &SceneCanvas<'_>, view: &PoolView, customer: &Customer) ->
         .any(|id| customer.was_refused_by_service || (id != view.database && !canvas.view.nodes[id.index()].hidden))
 }
 
+/// Returns a name in its usual style, or else smaller, in two lines above the outcome, or abbreviated.
+fn name_wording(canvas: &SceneCanvas<'_>, name: &str, usual: TextStyle, room: Rect) -> Wording {
+    if canvas.text_width(usual, name) <= room.width() {
+        return Wording::name(usual, name);
+    }
+    let small = TextStyle::SMALL_NAME;
+    let whole = canvas.metrics.fit_name(name, "", point(room.width(), room.height() / 2.0));
+    whole.unwrap_or_else(|| Wording::name(small, &canvas.metrics.abbreviate(small, room.width(), name, &[])))
+}
+
 fn draw_customer(canvas: &mut SceneCanvas<'_>, customer: &Customer, row: Rect, scale: f32, is_waiting: bool) {
     let (id, half) = (customer.process, PERSON_HALF_SIZE * scale);
     let at = point(row.right - half, row.centre().y);
@@ -94,7 +104,7 @@ fn draw_customer(canvas: &mut SceneCanvas<'_>, customer: &Customer, row: Rect, s
     canvas.register_area(id, ProcessArea { at, half_size: point(half, half.min(row.height() / 2.0)) });
     let room = Rect { right: at.x - half - 1.0, ..row };
     let style = if scale > 1.0 { TextStyle::NAME.larger(2) } else { TextStyle::SMALL_NAME };
-    let name = Wording::name(style, &canvas.metrics.abbreviate(style, room.width(), &canvas.process_name(id), &[]));
+    let name = name_wording(canvas, &canvas.process_name(id), style, room);
     let verdict = canvas.view.clients[id.index() - canvas.view.nodes.len()].last_outcome;
     let (style, words) = match verdict {
         _ if is_waiting => (TextStyle::MUTED, "waiting"),

@@ -7,10 +7,12 @@ use reactive_graph::prelude::*;
 use sim::Time;
 
 use super::episodes::{self, Episode};
+use super::names::{server_names, tier_name};
+use super::rate_scale::RateScale;
 use super::series::{Series, fill, label_axis};
 use super::{backlog, number};
 use crate::canvas::{Anchor, Label, Plot, Priority, Rect, Scale, TextStyle, Wording, point};
-use crate::dom::number::write_path_command;
+use crate::dom::number::{round_up_to_nice, write_path_command};
 use crate::lab::viewport::TimelineScale;
 use crate::stage::order::insertion_sort_by_key;
 use crate::stage::scenes::scene_canvas::SceneCanvas;
@@ -131,6 +133,25 @@ fn stack(base: &Series, band: &Series, ceiling: &Series) -> Series {
         .collect()
 }
 
+/// Returns a rate a little above the answers before the first outage, or the capacity if that is close. Without an
+/// outage there is no collapse to show.
+fn healthy_ceiling(view: &QueueingView, in_time: &Series, capacity: f32) -> Option<f32> {
+    let (start, _) = view.outages.first()?;
+    let before = &in_time[..in_time.partition_point(|(at, _)| *at < start.0 as f32)];
+    let mean = before.iter().map(|(_, rate)| rate).sum::<f32>() / before.len().max(1) as f32;
+    let is_close = capacity > 0.0 && capacity <= 3.0 * mean;
+    Some(if is_close || mean < 1.0 { capacity } else { round_up_to_nice((1.2 * mean) as i64) as f32 })
+}
+
+fn draw_capacity(canvas: &mut SceneCanvas<'_>, plot: Plot, scale: RateScale, capacities: &Series) {
+    let Some(&(_, capacity)) = capacities.last() else { return };
+    let level = scale.plotted(capacity);
+    canvas.path("limit", &plot.step_path(&scale.plotted_series(capacities), f32::MAX));
+    canvas.avoid_line(plot.point(0.0, level), plot.point(f32::MAX, level));
+    let words = Wording::new(TextStyle::MUTED, "capacity").line(TextStyle::STRONG, &(number(capacity as u32) + "/s"));
+    label_axis(canvas, Label::of(words).priority(Priority::High), plot.area(), plot.y.at(level));
+}
+
 fn draw_load(canvas: &mut SceneCanvas<'_>, view: &QueueingView, episodes: &[Episode], time: Scale, area: Rect) {
     let tier = &view.tiers[view.bottleneck];
     let recovery = episodes::aftermath(view, episodes, canvas.view.at).and_then(|(_, end)| end);
@@ -150,6 +171,10 @@ fn draw_load(canvas: &mut SceneCanvas<'_>, view: &QueueingView, episodes: &[Epis
     let unit = (if has_capacity { full } else { usual } / 4.0).max(1.0);
     let top = (sent.iter().fold(5.0 * unit, |top, it| top.max(it.1)) / unit).ceil() * unit;
     let plot = Plot { x: time, y: Scale::new((0.0, top), area.bottom, area.top) };
+    let is_behind_cache = view.tiers[..view.bottleneck].last().is_some_and(|it| it.servers[0].cache.is_some());
+    let scale = RateScale::new(top, healthy_ceiling(view, &in_time, full), is_behind_cache);
+    let [sent, first, in_time, answered, refused] =
+        [&sent, &first, &in_time, &answered, &refused].map(|series| scale.plotted_series(series));
     if tier.totals.repeats() > 0 {
         fill(canvas, "tinted t2", plot, &sent);
         draw_hatching(canvas, plot, &sent);
@@ -168,23 +193,21 @@ fn draw_load(canvas: &mut SceneCanvas<'_>, view: &QueueingView, episodes: &[Epis
         canvas.path("tinted t2", &plot.line_path(&outline));
     }
     canvas.path("strand is-fine is-plain", &plot.line_path(&sent));
-    let capacities = capacities(canvas, view, episodes);
-    if let Some(&(_, capacity)) = capacities.last().filter(|_| has_capacity) {
-        canvas.path("limit", &plot.step_path(&capacities, f32::MAX));
-        canvas.avoid_line(plot.point(0.0, capacity), plot.point(f32::MAX, capacity));
-        let words =
-            Wording::new(TextStyle::MUTED, "capacity").line(TextStyle::STRONG, &(number(capacity as u32) + "/s"));
-        label_axis(canvas, Label::of(words).priority(Priority::High), area, plot.y.at(capacity));
-    } else {
-        canvas.label_y_value(plot, top, &(number(top as u32) + "/s"));
+    let capacities = if has_capacity { capacities(canvas, view, episodes) } else { Series::new() };
+    draw_capacity(canvas, plot, scale, &capacities);
+    if !has_capacity || scale.break_at.is_some() {
+        scale.label(canvas, plot, top);
     }
+    if let Some(rate) = scale.break_at.filter(|rate| capacities.last().is_none_or(|it| it.1 as u32 != *rate as u32)) {
+        scale.label(canvas, plot, rate);
+    }
+    scale.draw_break(canvas, plot);
     let (totals, strong) = (&tier.totals, TextStyle::STRONG);
     let harm: &[&str] = match totals[Flow::Error] > totals[Flow::Late] {
         true => &["errors"],
         false => &["wasted work: answered too late", "wasted work", "wasted"],
     };
     let repeats = if totals[Flow::Hedge] > totals[Flow::Retry] { "hedges" } else { "retries" };
-    let is_behind_cache = view.tiers[..view.bottleneck].last().is_some_and(|it| it.servers[0].cache.is_some());
     let excess = if is_behind_cache { "cache misses" } else { "unanswered" };
     let under_first = lower(&in_time, &first);
     label_band(
@@ -206,7 +229,7 @@ fn draw_load(canvas: &mut SceneCanvas<'_>, view: &QueueingView, episodes: &[Epis
     label_band(canvas, plot, &under_repeats, &sent, strong.class("halo"), &[repeats]);
     label_band(canvas, plot, &refused, &first, TextStyle::PLAIN, &[excess]);
     label_refusals(canvas, plot, &answered, &refused, &sent);
-    label_demand(canvas, view, plot, &sent);
+    label_demand(canvas, view, plot, scale, &sent);
 }
 
 /// Returns the y of a series' highest point between two x.
@@ -226,14 +249,14 @@ fn label_refusals(canvas: &mut SceneCanvas<'_>, plot: Plot, low: &Series, high: 
 }
 
 /// Names the line of all calls, at its end.
-fn label_demand(canvas: &mut SceneCanvas<'_>, view: &QueueingView, plot: Plot, sent: &Series) {
+fn label_demand(canvas: &mut SceneCanvas<'_>, view: &QueueingView, plot: Plot, scale: RateScale, sent: &Series) {
     let (tier, Some(&(now, _))) = (&view.tiers[view.bottleneck], sent.last()) else { return };
-    let name = match &tier.servers[..] {
+    let name = match tier_name(&server_names(canvas, tier)) {
         _ if view.tiers.len() == 1 => "requests".to_owned(),
-        [server] => format!("calls to {}", canvas.process_name(server.id)),
-        _ => format!("calls to tier {}", view.bottleneck + 1),
+        Some(name) => format!("calls to {name}"),
+        None => format!("calls to tier {}", view.bottleneck + 1),
     };
-    let end = plot.point(now, tier.rates.sent() as f32);
+    let end = plot.point(now, scale.plotted(tier.rates.sent() as f32));
     let label = Label::new(TextStyle::PLAIN.class("halo"), &[name]);
     let label =
         [0.0, 13.0, -13.0].iter().fold(label, |it, down| it.at(Anchor::start(point(end.x + 5.0, end.y + down))));

@@ -79,6 +79,21 @@ pub(super) fn margins(view: &QueueingView, detail: Detail) -> (f32, f32) {
     (above, below)
 }
 
+pub(super) fn without_margins(view: &QueueingView, area: Rect, detail: Detail) -> Rect {
+    let (above, below) = margins(view, detail);
+    Rect { top: area.top + above, bottom: area.bottom - below, ..area }
+}
+
+/// Whether columns in an area would give every server a row, with its whole name.
+pub(super) fn columns_fit(canvas: &SceneCanvas<'_>, view: &QueueingView, area: Rect) -> bool {
+    // A cylinder is exactly as wide as its name needs, so rounding mustn't decide.
+    let is_named = |Station { server, machine, .. }: &Station<'_>| {
+        canvas.ring_holds_name(server.id, point(machine.width() / 2.0 + 0.01, machine.height() / 2.0))
+    };
+    let columns = columns(canvas, view, without_margins(view, area, Detail::Full), Detail::Full);
+    columns.iter().all(|column| !column.stations.is_empty() && column.stations.iter().all(is_named))
+}
+
 /// The sizes of the parts of a tier's rows.
 struct RowSize {
     height: f32,
@@ -123,7 +138,8 @@ pub(super) fn columns<'a>(
         (stretching, free) = (count, body.width() - CLIENTS_WIDTH);
     } else if is_lane {
         free -= if spare > 220.0 && !canvas.is_narrow { INLET } else { 0.0 };
-    } else if sizes.last().is_some_and(Option::is_some) {
+    } else if sizes.last().is_some_and(Option::is_some) && view.tiers.last().is_some_and(|it| it.servers.len() > 1) {
+        // The last tier's shares of the traffic go to its right.
         free -= (0.33 * body.width() / count).min(spare * 0.75);
     }
     let usual = if is_lane || sizes.iter().any(Option::is_none) { INLET.max(0.13 * free) } else { 0.42 * free / count };

@@ -7,18 +7,21 @@ mod figures;
 mod lane;
 mod layout;
 mod marks;
+mod names;
+mod rate_scale;
 mod rows;
 mod series;
 mod slots;
+mod stack;
 mod streams;
 mod tiers;
 mod tube;
 
 use labs::Control;
-use model::view::scene::queue::{QueueingView, Request, ServerView, TierView};
+use model::view::scene::queue::{Flow, QueueingView, Request, ServerView, TierView};
 
 pub(super) use self::figures::describe;
-use self::layout::{Detail, ROW_HEIGHT_MIN, margins, row_count};
+use self::layout::{Detail, ROW_HEIGHT_MIN, columns_fit, margins, row_count};
 pub(super) use self::marks::{Marks, explain};
 pub(super) use self::slots::Slots;
 pub(super) use self::streams::draw_bounce;
@@ -29,6 +32,8 @@ use crate::stage::words::percent;
 
 /// The height below which the chart is left out.
 const CHART_HEIGHT_MIN: f32 = 60.0;
+/// The space above and below stacked tiers.
+const STACK_MARGIN: f32 = 2.0;
 
 pub(super) fn draw(canvas: &mut SceneCanvas<'_>, view: &QueueingView) {
     let (whole, top) = (canvas.bounds(), figures::draw(canvas, view));
@@ -47,10 +52,23 @@ pub(super) fn draw(canvas: &mut SceneCanvas<'_>, view: &QueueingView) {
     if !canvas.state.lab().controls.contains(&Control::Network) {
         canvas.summarise_all_messages();
     }
-    let has_chart = room - body >= CHART_HEIGHT_MIN;
-    let bottom = if has_chart { top + above + body + below } else { whole.bottom };
-    tiers::draw(canvas, view, Rect { top, bottom, ..whole }, Detail::Full);
-    if has_chart {
+    let area_of = |height: f32| {
+        let has_chart = whole.bottom - top - height >= CHART_HEIGHT_MIN;
+        Rect { top, bottom: if has_chart { top + height } else { whole.bottom }, ..whole }
+    };
+    let for_columns = area_of(above + body + below);
+    let bottom = match stack::height_within(view, whole.bottom - top - 2.0 * STACK_MARGIN) {
+        Some(height) if !columns_fit(canvas, view, for_columns) => {
+            let area = area_of(height + 2.0 * STACK_MARGIN);
+            stack::draw(canvas, view, area.inflate(0.0, -STACK_MARGIN));
+            area.bottom
+        }
+        _ => {
+            tiers::draw(canvas, view, for_columns, Detail::Full);
+            for_columns.bottom
+        }
+    };
+    if bottom < whole.bottom {
         chart::draw(canvas, view, Rect { top: bottom + 3.0, ..whole });
     }
 }
@@ -67,6 +85,17 @@ fn number(count: u32) -> String {
 /// Returns a server's share of its tier's calls. The tier's own rate is rounded separately, so it isn't the whole.
 fn traffic_share(tier: &TierView, server: &ServerView) -> String {
     percent(server.rates.sent(), tier.servers.iter().map(|it| it.rates.sent()).sum())
+}
+
+/// Returns a tier's share of timely answers, if it misses most of its calls while the clients' requests fail.
+fn collapse_note(view: &QueueingView, tier: &TierView) -> Option<String> {
+    let (in_time, sent) = (tier.rates[Flow::InTime], tier.rates.sent());
+    let has_collapsed = 2 * in_time < sent && view.percent_answered.is_some_and(|percent| percent < 100);
+    has_collapsed.then(|| percent(in_time, sent) + " in time")
+}
+
+fn waiting_count(tier: &TierView) -> u32 {
+    tier.servers.iter().map(|server| server.queue.len() as u32).sum()
 }
 
 fn abandoned_count(requests: &[Request]) -> u32 {

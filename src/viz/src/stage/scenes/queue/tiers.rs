@@ -1,13 +1,13 @@
 //! The clients, the tiers, and the links between them.
 
-use model::view::scene::queue::{Flow, QueueingView, Request, Traffic};
+use model::view::scene::queue::{Flow, QueueingView, Request, ServerView, TierView, Traffic};
 use model::view::{NodeKind, Status};
 use sim::ProcessId;
 
-use super::layout::{CLIENTS_WIDTH, Column, Detail, OUTLET, Station, columns, margins, row_count};
+use super::layout::{CLIENTS_WIDTH, Column, Detail, OUTLET, Station, columns, margins, row_count, without_margins};
 use super::marks::explain;
 use super::streams::{Channel, draw_retry_loop};
-use super::{Tube, abandoned_count, lane, number, rows};
+use super::{Tube, abandoned_count, collapse_note, lane, number, rows, waiting_count};
 use crate::canvas::{Anchor, Label, Point, Priority, Rect, TextStyle, line_path, point};
 use crate::stage::layout::{ProcessArea, Route};
 use crate::stage::scenes::machines::{NameWidths, Tone};
@@ -21,11 +21,11 @@ const CALLERS_MAX: usize = 12;
 type Callers = Vec<(ProcessId, Point)>;
 
 pub(super) fn draw(canvas: &mut SceneCanvas<'_>, view: &QueueingView, area: Rect, detail: Detail) {
-    let (above, below) = margins(view, detail);
-    let body = Rect { top: area.top + above, bottom: area.bottom - below, ..area };
+    let (body, (_, below)) = (without_margins(view, area, detail), margins(view, detail));
     let (columns, is_lane) = (columns(canvas, view, body, detail), row_count(view) == 1);
     canvas.arrangement.has_streams = true;
-    explain_marks(canvas, view, &columns[view.bottleneck]);
+    explain_marks(canvas, view);
+    explain_queue_scale(canvas, &columns[view.bottleneck]);
     let mut callers =
         draw_clients(canvas, view, body.inflate(0.0, below.min(if detail == Detail::Brief { 12.0 } else { 1.0 })));
     for (index, column) in columns.iter().enumerate() {
@@ -49,7 +49,7 @@ pub(super) fn draw(canvas: &mut SceneCanvas<'_>, view: &QueueingView, area: Rect
             [station] if is_lane && index == view.bottleneck => lane::annotate(canvas, tier, station, detail),
             [_, _, ..] if !is_lane && index + 1 == columns.len() => rows::annotate(canvas, view, column, area.right),
             [station] if is_lane && station.server.cache.is_some() && station.server.queue.is_empty() => {}
-            _ => label_backlog(canvas, column),
+            _ => label_backlog(canvas, view, column),
         }
         if let ([station], Some(next), Detail::Full, true) =
             (&column.stations[..], columns.get(index + 1), detail, is_lane)
@@ -84,7 +84,7 @@ fn width_per_call(column: &Column<'_>) -> f32 {
     column.stations.first().map_or(0.0, |it| it.room.height().min(28.0)) / rates.fold(1.0, f32::max)
 }
 
-fn explain_marks(canvas: &mut SceneCanvas<'_>, view: &QueueingView, bottleneck: &Column<'_>) {
+pub(super) fn explain_marks(canvas: &mut SceneCanvas<'_>, view: &QueueingView) {
     explain(canvas, Request { patience: 55, ..Request::FRESH }, "request, with its time left");
     for tier in &view.tiers {
         if tier.totals[Flow::Late] > 0 || tier.servers.iter().any(|it| abandoned_count(&it.queue) > 0) {
@@ -99,13 +99,16 @@ fn explain_marks(canvas: &mut SceneCanvas<'_>, view: &QueueingView, bottleneck: 
             }
         }
     }
+}
+
+fn explain_queue_scale(canvas: &mut SceneCanvas<'_>, bottleneck: &Column<'_>) {
     if let [Station { tube: Some(tube @ Tube { per_mark: 2.., .. }), .. }] = &bottleneck.stations[..] {
         explain(canvas, Request::FRESH, &format!("up to {} in the queue", number(tube.per_mark)));
     }
 }
 
 /// Draws as many clients as fit in a column, and under them a server that is in no tier.
-fn draw_clients(canvas: &mut SceneCanvas<'_>, view: &QueueingView, mut room: Rect) -> Callers {
+pub(super) fn draw_clients(canvas: &mut SceneCanvas<'_>, view: &QueueingView, mut room: Rect) -> Callers {
     let (x, clients) = (room.left + CLIENTS_WIDTH / 2.0 - 1.0, &canvas.view.clients);
     let is_in_tier = |id| view.tiers.iter().flat_map(|tier| &tier.servers).any(|server| server.id == id);
     if let Some(node) = canvas.view.nodes.iter().find(|node| !is_in_tier(node.id)) {
@@ -133,7 +136,7 @@ fn draw_clients(canvas: &mut SceneCanvas<'_>, view: &QueueingView, mut room: Rec
 }
 
 /// Draws the calls to one server, or to a grid. The links of several callers join before they arrive.
-fn draw_inlet(
+pub(super) fn draw_inlet(
     canvas: &mut SceneCanvas<'_>,
     callers: &Callers,
     callees: &[ProcessId],
@@ -153,11 +156,7 @@ fn draw_inlet(
             to: end,
             bend: Point::default(),
         });
-        let is_open = canvas.view.links.iter().any(|link| {
-            (link.a == caller && !link.a_to_b_cut && callees.contains(&link.b))
-                || (link.b == caller && !link.b_to_a_cut && callees.contains(&link.a))
-        });
-        if is_open {
+        if can_reach(canvas, caller, callees) {
             is_reached = true;
             d += &line_path(from, joint);
         }
@@ -167,6 +166,14 @@ fn draw_inlet(
         Channel { from: joint, to, width }.draw(canvas, rates, [Flow::First, Flow::Retry, Flow::Hedge]);
         canvas.avoid_line(joint, to);
     }
+}
+
+/// Whether a process's messages get through to any of some others.
+pub(super) fn can_reach(canvas: &SceneCanvas<'_>, from: ProcessId, to: &[ProcessId]) -> bool {
+    canvas.view.links.iter().any(|link| {
+        (link.a == from && !link.a_to_b_cut && to.contains(&link.b))
+            || (link.b == from && !link.b_to_a_cut && to.contains(&link.a))
+    })
 }
 
 fn draw_outlet(canvas: &mut SceneCanvas<'_>, station: &Station<'_>, length: f32, width: f32) {
@@ -245,30 +252,41 @@ fn draw_grid(canvas: &mut SceneCanvas<'_>, column: &Column<'_>, callers: &Caller
             "t1 is-new"
         };
         draw_machine(canvas, server.id, Rect::around(at, half.x, half.y), class);
-        let (share, y) = ((server.queue.len() as f32 / tier.queue_limit.max(1) as f32).min(1.0), at.y + half.y + 3.0);
-        bars += &line_path(point(at.x - half.x, y), point(at.x + half.x * (2.0 * share - 1.0), y));
+        bars += &queue_bar_path(tier, server, ProcessArea { at, half_size: half });
     }
     canvas.path("stop t1", &bars);
     canvas.explain_cell("machine-outline t1 is-new", "busy");
+    explain_queue_bars(canvas);
+}
+
+/// Returns the bar under a server that shows how full its queue is.
+pub(super) fn queue_bar_path(tier: &TierView, server: &ServerView, body: ProcessArea) -> String {
+    let ProcessArea { at, half_size: half } = body;
+    let (share, y) = ((server.queue.len() as f32 / tier.queue_limit.max(1) as f32).min(1.0), at.y + half.y + 3.0);
+    line_path(point(at.x - half.x, y), point(at.x + half.x * (2.0 * share - 1.0), y))
+}
+
+pub(super) fn explain_queue_bars(canvas: &mut SceneCanvas<'_>) {
     canvas.add_to_key(maud::html! { path.stop.t1 d="M-9 0H9" {} }, "queue");
 }
 
 /// Sums up a tier that has no labels of its own.
-fn label_backlog(canvas: &mut SceneCanvas<'_>, column: &Column<'_>) {
-    let count: u32 = column.tier.servers.iter().map(|it| it.queue.len() as u32).sum();
+fn label_backlog(canvas: &mut SceneCanvas<'_>, view: &QueueingView, column: &Column<'_>) {
+    let count = waiting_count(column.tier);
     let waiting = number(count) + " waiting";
     let per_mark = column.stations.iter().find_map(|it| it.tube).map_or(1, |tube| tube.per_mark);
     let long = match column.tier.rates[Flow::Refused] {
         _ if per_mark > 1 && count > 0 => format!("{waiting}, 1 mark = {}", number(per_mark)),
+        0 if column.tier.workers == 0 && count == 0 => number(column.tier.rates.sent()) + " calls/s",
         0 => format!("{} calls/s, {waiting}", number(column.tier.rates.sent())),
         refused => format!("{waiting}, {}/s refused", number(refused)),
     };
     let bottom = column.stations.last().map_or(column.area.bottom, |it| it.room.bottom.max(it.machine.bottom));
     let anchor = if column.tier.servers.len() == canvas.view.nodes.len() { Anchor::above } else { Anchor::below };
-    canvas.label(
-        Label::new(TextStyle::MUTED, &[long, waiting])
-            .at(anchor(Rect { bottom, ..column.area }))
-            .at(Anchor::above(column.area))
-            .sliding(),
-    );
+    // An empty queue would look like good news.
+    let label = match collapse_note(view, column.tier).filter(|_| count == 0) {
+        Some(note) => Label::new(TextStyle::FAULT, &[note]),
+        None => Label::new(TextStyle::MUTED, &[long, waiting]),
+    };
+    canvas.label(label.at(anchor(Rect { bottom, ..column.area })).at(Anchor::above(column.area)).sliding());
 }
