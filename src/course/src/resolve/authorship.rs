@@ -7,10 +7,11 @@ use pulldown_cmark::{Event, LinkType, Tag};
 
 use super::catalog::Catalog;
 use super::index::CourseIndex;
-use super::links::{Linker, PageId, is_external};
+use super::links::{Linker, PageId};
 use super::prose::render_inline;
 use super::{home, tracks};
 use crate::load::{FilePath, Stock};
+use crate::parse::address::is_external;
 use crate::parse::language;
 use crate::parse::manifest::{self, Manifest};
 use crate::parse::markdown::{Token, tokenize};
