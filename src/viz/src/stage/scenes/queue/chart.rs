@@ -25,6 +25,7 @@ const TWO_CHARTS_HEIGHT: f32 = 84.0;
 const AXIS_STEP_US: u64 = 5_000_000;
 /// A capacity of more than this many times the load is left out, because it would flatten the chart.
 const CAPACITY_RATIO_MAX: f32 = 10.0;
+const SHORT_LABEL_WIDTH: f32 = 60.0;
 const HATCH_PITCH: f32 = 8.0;
 
 pub(super) fn draw(canvas: &mut SceneCanvas<'_>, view: &QueueingView, room: Rect) {
@@ -257,10 +258,13 @@ fn label_demand(canvas: &mut SceneCanvas<'_>, view: &QueueingView, plot: Plot, s
         None => format!("calls to tier {}", view.bottleneck + 1),
     };
     let end = plot.point(now, scale.plotted(tier.rates.sent() as f32));
+    let width = canvas.text_width(TextStyle::PLAIN, &name).max(SHORT_LABEL_WIDTH);
     let label = Label::new(TextStyle::PLAIN.class("halo"), &[name]);
     let label =
         [0.0, 13.0, -13.0].iter().fold(label, |it, down| it.at(Anchor::start(point(end.x + 5.0, end.y + down))));
-    let above = point(end.x, crest(plot, sent, end.x - 60.0, end.x) - 2.0);
+    // A long name reaches past the line's end, where the chart is still empty.
+    let right = (end.x + width - SHORT_LABEL_WIDTH).min(canvas.width);
+    let above = point(right, crest(plot, sent, right - width, right) - 2.0);
     canvas.label(label.at(Anchor::end(above).by_bottom()));
 }
 

@@ -1,11 +1,11 @@
 //! Tiers from top to bottom, for a system whose columns would be too narrow for its names.
 
-use model::view::scene::queue::{Flow, QueueingView, TierView};
+use model::view::scene::queue::{Flow, QueueingView, Request, TierView};
 use model::view::{NodeKind, Status};
 use sim::ProcessId;
 
 use super::layout::CLIENTS_WIDTH;
-use super::marks::{FIRST_HUE, REPEAT_HUE};
+use super::marks::{FIRST_HUE, REPEAT_HUE, explain};
 use super::names::{server_names, shared_prefix};
 use super::streams::draw_bed;
 use super::tiers::{self, CLIENT_PITCH};
@@ -46,7 +46,10 @@ pub(super) fn draw(canvas: &mut SceneCanvas<'_>, view: &QueueingView, area: Rect
     let growth = (area.height() / height_min(view)).min(GROWTH_MAX);
     let (height, gap) = (growth * BOX_HEIGHT_MIN, growth * GAP_MIN);
     canvas.arrangement.has_streams = true;
-    tiers::explain_marks(canvas, view);
+    explain(canvas, Request::FRESH, "request");
+    if view.tiers.iter().any(|tier| tier.totals.repeats() > 0) {
+        explain(canvas, Request::REPEAT, "retry or hedge");
+    }
     tiers::explain_queue_bars(canvas);
 
     let in_tiers: usize = view.tiers.iter().map(|tier| tier.servers.len()).sum();

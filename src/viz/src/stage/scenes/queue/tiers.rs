@@ -84,7 +84,7 @@ fn width_per_call(column: &Column<'_>) -> f32 {
     column.stations.first().map_or(0.0, |it| it.room.height().min(28.0)) / rates.fold(1.0, f32::max)
 }
 
-pub(super) fn explain_marks(canvas: &mut SceneCanvas<'_>, view: &QueueingView) {
+fn explain_marks(canvas: &mut SceneCanvas<'_>, view: &QueueingView) {
     explain(canvas, Request { patience: 55, ..Request::FRESH }, "request, with its time left");
     for tier in &view.tiers {
         if tier.totals[Flow::Late] > 0 || tier.servers.iter().any(|it| abandoned_count(&it.queue) > 0) {
