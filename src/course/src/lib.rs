@@ -8,6 +8,7 @@ mod checks;
 pub mod claims;
 pub mod lab_file;
 mod load;
+pub mod manifest_edit;
 mod parse;
 pub mod problem;
 mod read;
@@ -20,7 +21,7 @@ mod types;
 
 pub use cache::ReadCache;
 pub use checks::teaching::teaching_warnings;
-pub use load::{Stock, text_file};
+pub use load::{Stock, markdown_files, text_file};
 pub use problem::{Problem, ProblemKind};
 pub use types::*;
 

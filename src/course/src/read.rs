@@ -117,7 +117,7 @@ impl Reader<'_> {
 
     fn read_home(&mut self) -> Option<Home> {
         const FILE: &str = "home.md";
-        let path = self.folder.find_local(FILE).or_else(|| self.find_inherited(FILE));
+        let path = self.find_local_page(FILE).or_else(|| self.find_inherited(FILE));
         // The page is required, so let loading report it if it is missing.
         let path = path.unwrap_or_else(|| FilePath::Local(FILE.to_owned()));
         let file = self.folder.load(&path)?;
@@ -133,7 +133,7 @@ impl Reader<'_> {
         let tracks = resolve::tracks::resolve(&self.manifest.spec.track, self.manifest.toml, lessons, &self.index);
         // Tracks in the manifest need a page to appear on, even in a course that inherits nothing else.
         let fallback = if tracks.is_empty() { self.find_inherited(FILE) } else { self.folder.find_stock(FILE) };
-        let path = self.folder.find_local(FILE).or(fallback)?;
+        let path = self.find_local_page(FILE).or(fallback)?;
         let file = self.folder.load(&path)?;
         let mut document = parse::document::parse(file.content())?;
         if path.is_stock() {
@@ -172,7 +172,7 @@ impl Reader<'_> {
         Some(resolve::routes::resolve_routes(&parsed, lessons, &self.index))
     }
 
-    /// Returns the course's symptoms, followed by the stock symptoms that lead to its stock lessons.
+    /// Returns the course's symptoms, followed by the stock symptoms that lead to its stock or adapted lessons.
     fn read_symptoms(&self, lessons: &[&Lesson]) -> Vec<Symptom> {
         const FILE: &str = "symptoms.toml";
         let mut symptoms = Vec::new();
@@ -180,7 +180,7 @@ impl Reader<'_> {
             let Some(file) = self.folder.load(&path) else { continue };
             let Some(mut parsed) = parse::toml_text::parse(file.content()) else { continue };
             if path.is_stock() {
-                resolve::routes::retain_stock_targets(&mut parsed.spec, lessons);
+                resolve::routes::adapt_stock_symptoms(&mut parsed.spec, lessons);
             }
             symptoms.extend(resolve::routes::resolve_symptoms(&parsed, lessons, &self.index));
         }
@@ -197,6 +197,11 @@ impl Reader<'_> {
             .into_iter()
             .filter_map(read_repair)
             .collect()
+    }
+
+    /// Finds the file of a page such as `home.md`, unless the course lists that file as a lesson.
+    fn find_local_page(&self, path: &str) -> Option<FilePath> {
+        self.folder.find_local(path).filter(|file| !self.catalog.lists(file))
     }
 
     /// Finds a stock file, if the course inherits those.

@@ -11,6 +11,11 @@ impl Stock {
         resolve::stock::list_lessons(self).into_iter().map(|lesson| (lesson.id, lesson.title)).collect()
     }
 
+    /// Returns a lesson's Markdown, or `None` if there is no lesson with this id.
+    pub fn lesson_source(&self, id: &str) -> Option<&str> {
+        self.file(&resolve::stock::list_lessons(self).into_iter().find(|lesson| lesson.id == id)?.file)
+    }
+
     pub fn repair_ids(&self) -> Vec<String> {
         resolve::stock::list_repair_ids(self)
     }

@@ -4,7 +4,8 @@ use crate::problem::{Diagnostics, Location, ProblemKind, suggest};
 use crate::resolve::links::{AnchorKind, AnchorLink, PageLinks};
 
 pub(crate) fn check(pages: &[PageLinks], diagnostics: &Diagnostics) {
-    for page in pages {
+    // A stock lesson may link to a section that the author deleted from a copy, and the author can't fix that link.
+    for page in pages.iter().filter(|page| !page.file.starts_with("(stock)")) {
         for link in &page.outgoing {
             // A page that is missing here couldn't be parsed, which has been reported.
             if let Some(target) = pages.iter().find(|target| target.id == link.page) {

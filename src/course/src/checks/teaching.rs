@@ -29,6 +29,13 @@ pub fn teaching_warnings(course: &Course) -> Vec<Problem> {
 
 fn check_lesson(lesson: &Lesson, course: &Course, file: Location<'_>) {
     let page = &lesson.page;
+    for prediction in page.predictions() {
+        check_answer_is_backed(prediction, page, file.with_line(prediction.line));
+    }
+    // A post-mortem wasn't written to these rules, and is itself the source of its numbers. Stating goals opts in.
+    if lesson.meta.goals.is_empty() && course.entry(&lesson.id).is_some_and(|entry| entry.is_listed_by_path) {
+        return;
+    }
     check_front_matter(&lesson.meta, file);
     check_incident(lesson, file);
     check_contents(page, file);
@@ -37,9 +44,6 @@ fn check_lesson(lesson: &Lesson, course: &Course, file: Location<'_>) {
     check_introduced_terms(lesson, course, file);
     for block in page.labs() {
         check_lab(block, file.with_line(block.line));
-    }
-    for prediction in page.predictions() {
-        check_answer_is_backed(prediction, page, file.with_line(prediction.line));
     }
     for unsourced in &page.unsourced_numbers {
         file.with_line(unsourced.line).advise(

@@ -1,13 +1,16 @@
 //! Resolves the manifest to a numbered list of lessons, and finds each lesson's file.
 //!
-//! A manifest lists lessons in full (`[[part.lesson]]`) or by id alone (`lessons = ["…"]`). Only an id can refer to a
-//! stock lesson.
+//! A manifest lists lessons in full (`[[part.lesson]]`), or by id or path alone (`lessons = ["…"]`). Only an id can refer
+//! to a stock lesson.
+
+use std::collections::BTreeMap;
 
 use toml::Spanned;
 
 use super::index::{CourseIndex, IndexedLesson};
+use super::lesson_paths;
 use super::stock::{self, StockLesson};
-use crate::load::{FilePath, Folder};
+use crate::load::{FilePath, Folder, markdown_files};
 use crate::parse::id::UniqueIds;
 use crate::parse::manifest::Manifest;
 use crate::parse::spec::course::{CourseSpec, PartSpec};
@@ -16,8 +19,8 @@ use crate::snippet::Snippet;
 use crate::types::{Entry, Lesson, Origin, Part};
 
 /// The part, and the folder, of lessons that are listed outside any part.
-const DEFAULT_PART: &str = "lessons";
-const LESSONS_MAX: usize = 100;
+pub(crate) const DEFAULT_PART: &str = "lessons";
+pub(crate) const LESSONS_MAX: usize = 100;
 /// The site uses these ids for its other pages, frames and anchors.
 const RESERVED_LESSON_IDS: [&str; 6] = ["home", "playground", "workshops", "glossary", "text", "toc"];
 const RESERVED_PART_IDS: [&str; 5] = ["embed", "hosting", "room", "search", "social"];
@@ -25,7 +28,7 @@ const RESERVED_PART_IDS: [&str; 5] = ["embed", "hosting", "room", "search", "soc
 pub(crate) struct Catalog {
     pub(crate) parts: Vec<ListedPart>,
     pub(crate) lessons: Vec<ListedLesson>,
-    /// Whether any lesson is listed by id alone. If so, the stock course supplies the pages and lists that are missing.
+    /// Whether any lesson is listed by id or path alone. If so, the stock course supplies missing pages and lists.
     pub(crate) inherits_stock: bool,
     stock_lessons: Vec<StockLesson>,
 }
@@ -48,6 +51,7 @@ pub(crate) struct ListedLesson {
     /// `None` if the lesson isn't written yet.
     pub(crate) file: Option<FilePath>,
     has_stock_id: bool,
+    is_listed_by_path: bool,
 }
 
 pub(crate) fn resolve(manifest: &Manifest<'_>, folder: &Folder<'_>) -> Option<Catalog> {
@@ -74,7 +78,8 @@ pub(crate) fn resolve(manifest: &Manifest<'_>, folder: &Folder<'_>) -> Option<Ca
         inherits_stock: parts.iter().any(|part| !part.lessons.is_empty()),
         stock_lessons: stock::list_lessons(folder.stock),
     };
-    let mut builder = CatalogBuilder { catalog, toml, folder, ids: UniqueIds::default() };
+    let ids_by_path = derive_ids(&parts, &catalog.stock_lessons);
+    let mut builder = CatalogBuilder { catalog, toml, folder, ids_by_path, ids: UniqueIds::default() };
     for part in &parts {
         builder.add_part(part);
     }
@@ -113,6 +118,10 @@ impl Catalog {
         self.lessons.iter().filter(|lesson| lesson.part == part.id)
     }
 
+    pub(crate) fn lists(&self, file: &FilePath) -> bool {
+        self.lessons.iter().any(|lesson| lesson.file.as_ref() == Some(file))
+    }
+
     pub(crate) fn is_stock_id(&self, id: &str) -> bool {
         self.stock_lessons.iter().any(|lesson| lesson.id == id)
     }
@@ -144,7 +153,14 @@ impl ListedLesson {
         let meta = lesson.as_ref().map(|lesson| &lesson.meta);
         let title = self.title.clone().or_else(|| meta.map(|meta| meta.title.clone())).unwrap_or_default();
         let blurb = self.blurb.clone().or_else(|| meta.map(|meta| meta.deck.clone())).unwrap_or_default();
-        Entry { id: self.id.clone(), number: self.number, title, blurb, lesson }
+        Entry {
+            id: self.id.clone(),
+            number: self.number,
+            title,
+            blurb,
+            is_listed_by_path: self.is_listed_by_path,
+            lesson,
+        }
     }
 }
 
@@ -152,6 +168,7 @@ struct CatalogBuilder<'a> {
     catalog: Catalog,
     toml: Snippet<'a>,
     folder: &'a Folder<'a>,
+    ids_by_path: BTreeMap<&'a str, String>,
     /// Parts and lessons share one namespace.
     ids: UniqueIds,
 }
@@ -182,13 +199,28 @@ impl CatalogBuilder<'_> {
                 self.catalog.lessons.push(lesson);
             }
         }
-        for id in &spec.lessons {
-            let id = self.toml.field(id);
-            if self.claim_id(id, &RESERVED_LESSON_IDS)
-                && let Some(lesson) = self.look_up_lesson(part.text, id)
-            {
+        for entry in &spec.lessons {
+            let entry = self.toml.field(entry);
+            let Some(lesson) = self.resolve_entry(part.text, entry) else { continue };
+            if lesson.file.as_ref().is_some_and(|file| self.catalog.lists(file)) {
+                entry
+                    .location
+                    .error(format!("`{}` names a file that is already listed", entry.text), "keep one of the two");
+            } else {
                 self.catalog.lessons.push(lesson);
             }
+        }
+    }
+
+    /// Resolves an entry of `lessons`, which is a path or an id.
+    fn resolve_entry(&mut self, part: &str, entry: Snippet<'_>) -> Option<ListedLesson> {
+        if let Some(id) = self.ids_by_path.get(entry.text) {
+            let file = lesson_paths::find_file(entry, self.folder)?;
+            Some(ListedLesson { file: Some(file), is_listed_by_path: true, ..self.next_lesson(part, id) })
+        } else if self.claim_id(entry, &RESERVED_LESSON_IDS) {
+            self.look_up_lesson(part, entry)
+        } else {
+            None
         }
     }
 
@@ -216,7 +248,12 @@ impl CatalogBuilder<'_> {
         known.extend(self.catalog.stock_lessons.iter().map(|stock| stock.id.clone()));
         let expected_file = self.folder.display_name(&format!("{part}/{}.md", id.text));
         let hint = format!("write {expected_file}, or name a stock lesson");
-        id.report_unknown(Namespace::Lesson, Suggestion::new(id.text, known).or_hint(hint));
+        let mut paths = markdown_files::find(self.folder.dir).into_iter();
+        let suggestion = match paths.find(|path| lesson_paths::short_id(path) == id.text) {
+            Some(path) => Suggestion::DidYouMean(path),
+            None => Suggestion::new(id.text, known).or_hint(hint),
+        };
+        id.report_unknown(Namespace::Lesson, suggestion);
         None
     }
 
@@ -229,12 +266,25 @@ impl CatalogBuilder<'_> {
             blurb: None,
             file: None,
             has_stock_id: self.catalog.is_stock_id(id),
+            is_listed_by_path: false,
         }
     }
 
     fn find_local(&self, part: &str, id: &str) -> Option<FilePath> {
         self.folder.find_local(&format!("{part}/{id}.md"))
     }
+}
+
+/// Derives the ids of the lessons that are listed by path. They avoid all stock ids, which stock lessons link to.
+fn derive_ids<'a>(parts: &[&'a PartSpec], stock_lessons: &[StockLesson]) -> BTreeMap<&'a str, String> {
+    let entries = parts.iter().flat_map(|part| &part.lessons).map(|entry| entry.get_ref().as_str());
+    let (paths, mut taken): (Vec<&str>, Vec<&str>) = entries.partition(|entry| lesson_paths::is_path(entry));
+    for part in parts {
+        taken.push(part.id.get_ref());
+        taken.extend(part.lesson.iter().map(|entry| entry.id.get_ref().as_str()));
+    }
+    let taken = taken.into_iter().chain(RESERVED_LESSON_IDS).map(str::to_owned);
+    lesson_paths::assign_ids(&paths, taken.chain(stock_lessons.iter().map(|lesson| lesson.id.clone())).collect())
 }
 
 /// Wraps the lessons that are listed outside any part, if there are any.

@@ -12,6 +12,7 @@ pub(crate) mod home;
 pub(crate) mod index;
 pub(crate) mod lab;
 pub(crate) mod lesson;
+mod lesson_paths;
 pub(crate) mod links;
 pub(crate) mod page;
 mod plain_text;

@@ -8,7 +8,7 @@ use crate::parse::toml_text::Parsed;
 use crate::problem::suggest;
 use crate::snippet::Snippet;
 use crate::types::routes::{Route, Stop, Symptom, Target};
-use crate::types::{Block, Lesson, Origin, Section};
+use crate::types::{Block, Lesson, Section};
 
 /// Resolves the routes, and drops any that lead only to omitted lessons.
 pub(crate) fn resolve_routes(
@@ -46,11 +46,16 @@ pub(crate) fn resolve_symptoms(
     symptoms
 }
 
-/// Keeps only the symptoms that lead to unchanged stock lessons. An adapted lesson may have other sections.
-pub(crate) fn retain_stock_targets(spec: &mut SymptomsSpec, lessons: &[&Lesson]) {
-    spec.symptom.retain(|symptom| {
-        let (id, _) = split_reference(symptom.to.get_ref());
-        lessons.iter().any(|lesson| lesson.id == id && lesson.page.origin == Origin::Stock)
+/// Keeps the stock symptoms whose lesson the course has. If an adapted lesson has lost a symptom's section, the symptom
+/// leads to the top of the lesson.
+pub(crate) fn adapt_stock_symptoms(spec: &mut SymptomsSpec, lessons: &[&Lesson]) {
+    spec.symptom.retain_mut(|symptom| {
+        let (id, anchor) = split_reference(symptom.to.get_ref());
+        let Some(lesson) = lessons.iter().find(|lesson| lesson.id == id) else { return false };
+        if list_targets(lesson).iter().all(|target| target.anchor.as_deref() != anchor) {
+            symptom.to.get_mut().clone_from(&lesson.id);
+        }
+        true
     });
 }
 

@@ -10,7 +10,7 @@ pub(crate) struct StockLesson {
     pub(crate) id: String,
     pub(crate) title: String,
     pub(super) blurb: String,
-    pub(super) file: String,
+    pub(crate) file: String,
 }
 
 /// Lists the written lessons, in order.

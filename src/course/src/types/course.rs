@@ -85,12 +85,14 @@ impl Part {
 /// A lesson's entry in the table of contents.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Entry {
-    /// The stem of its file name, and the last segment of its path.
+    /// The last segment of its address.
     pub id: String,
     /// Counts from 1, across all parts.
     pub number: u32,
     pub title: String,
     pub blurb: String,
+    /// Whether the manifest names the file, which may not have been written as a lesson.
+    pub is_listed_by_path: bool,
     /// `None` if the lesson is planned but not written yet.
     pub lesson: Option<Lesson>,
 }

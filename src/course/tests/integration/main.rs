@@ -10,6 +10,7 @@ mod headlines;
 mod instructions;
 mod lesson_features;
 mod lesson_text;
+mod listed_files;
 mod mutants;
 mod own_course;
 mod predictions;

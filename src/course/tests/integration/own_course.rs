@@ -8,7 +8,7 @@ use course::{Block, Course, Origin, ProblemKind, Stock};
 
 use crate::common::{HOME, read_with};
 
-static STOCK: LazyLock<Stock> =
+pub(crate) static STOCK: LazyLock<Stock> =
     LazyLock::new(|| Stock::read(&Path::new(env!("CARGO_MANIFEST_DIR")).join("../../content")));
 
 const LAB: &str = "```lab\nid = 'l'\ntitle = 'T'\ncaption = 'C'\nprotocol = 'raft'\nnodes = ['A', 'B', 'C']\n";

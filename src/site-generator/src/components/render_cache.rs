@@ -87,7 +87,7 @@ impl RenderCache {
 }
 
 fn is_same_outside_lessons(old: &Course, new: &Course) -> bool {
-    fn entry_fields(Entry { id, number, title, blurb, lesson }: &Entry) -> impl PartialEq {
+    fn entry_fields(Entry { id, number, title, blurb, is_listed_by_path: _, lesson }: &Entry) -> impl PartialEq {
         (id, number, title, blurb, lesson.is_some())
     }
     fn shared_fields(course: &Course) -> impl PartialEq {

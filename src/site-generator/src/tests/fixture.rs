@@ -28,6 +28,7 @@ pub(super) fn page(path: &str) -> String {
 pub(super) fn course() -> Course {
     let entry = |number: u32, id: &str, is_written: bool| Entry {
         id: id.into(),
+        is_listed_by_path: false,
         number,
         title: format!("Lesson <{id}>"),
         blurb: "One line & more.".into(),
