@@ -1,4 +1,4 @@
-# Cutset on GitHub Pages, built from your fork.
+# Cutset on GitHub Pages, built from your fork. For your own course, use github-pages-own.yml.
 #
 # 1. Save this file in your fork as .github/workflows/pages.yml.
 # 2. In the fork's settings, under Pages, choose "GitHub Actions" as the source.

@@ -9,6 +9,7 @@ mod assets;
 mod blocks;
 mod components;
 mod error;
+pub mod headers;
 mod link_previews;
 mod outline;
 mod pages;
@@ -24,7 +25,9 @@ mod writer;
 
 pub use assets::stock::{copy_shared_assets, is_shared_asset};
 pub use error::Error;
-pub use publish::Destination;
+#[cfg(feature = "finish")]
+pub use postprocess::compression::remove_compressed_copies;
+pub use publish::{Destination, Published};
 pub use search::SearchWriter;
 pub use urls::SiteUrl;
 pub use writer::{AssetSource, BuildInputs, Config, Mode, SiteWriter, WrittenPages};

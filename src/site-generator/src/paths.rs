@@ -15,6 +15,11 @@ pub(crate) const EMBED: &str = "embed/";
 /// The current edition of the frames. A lab's run never changes within an edition, which `tests/wasm` checks.
 pub(crate) const EDITION: &str = include_str!("../edition.txt").trim_ascii();
 
+/// The response headers, for Netlify and Cloudflare Pages.
+pub(crate) const HEADERS: &str = "_headers";
+/// Stops GitHub Pages from running the site through Jekyll, which drops some files and rewrites others.
+pub(crate) const NO_JEKYLL: &str = ".nojekyll";
+
 // Values for a link's `target`.
 pub(crate) const PRESENTER_WINDOW: &str = "cutset-presenter";
 pub(crate) const PROJECTOR_WINDOW: &str = "cutset-room";

@@ -5,10 +5,21 @@ use std::fs;
 use std::path::{Component, Path, PathBuf};
 
 use crate::error::Error;
+use crate::paths;
 use crate::util::files;
 
 /// Lists the files that the last build wrote, one per line.
 const MANIFEST: &str = ".cutset-files";
+
+/// A folder counts as empty if it has only these and hidden files, which hosts and file managers put there.
+const IGNORED_FILES: [&str; 5] = ["CNAME", paths::HEADERS, "_redirects", "Thumbs.db", "desktop.ini"];
+
+#[derive(Debug)]
+pub struct Published {
+    pub file_count: usize,
+    /// Whether the user has their own `_headers`, which was kept instead of ours.
+    pub has_own_headers: bool,
+}
 
 /// A folder that is safe to publish to, because it is new, empty, or the result of an earlier build.
 #[derive(Debug)]
@@ -21,7 +32,12 @@ pub struct Destination {
 impl Destination {
     /// Checks the folder without changing it, so that a build can fail before doing any work.
     pub fn open(folder: &Path) -> Result<Self, Error> {
-        let is_occupied = folder.is_file() || fs::read_dir(folder).is_ok_and(|mut entries| entries.next().is_some());
+        let is_content = |entry: fs::DirEntry| {
+            let name = entry.file_name();
+            !name.as_encoded_bytes().starts_with(b".") && !IGNORED_FILES.iter().any(|ignored| name == *ignored)
+        };
+        let is_occupied =
+            folder.is_file() || fs::read_dir(folder).is_ok_and(|entries| entries.flatten().any(is_content));
         let old_paths = match fs::read_to_string(folder.join(MANIFEST)) {
             Ok(manifest) => manifest.lines().filter(|path| is_inside_folder(path)).map(str::to_owned).collect(),
             Err(_) if is_occupied => return Err(Error::ForeignFolder(folder.to_owned())),
@@ -31,8 +47,11 @@ impl Destination {
     }
 
     /// Replaces the last build's files with those in `site`.
-    pub fn publish(self, site: &Path) -> Result<(), Error> {
-        let new_paths: BTreeSet<String> = files::relative_paths(site)?.into_iter().collect();
+    pub fn publish(self, site: &Path) -> Result<Published, Error> {
+        let mut new_paths: BTreeSet<String> = files::relative_paths(site)?.into_iter().collect();
+        // The user's own settings for their host take precedence.
+        new_paths.retain(|path| !(matches!(path.as_str(), paths::HEADERS | paths::NO_JEKYLL) && self.is_foreign(path)));
+        let has_own_headers = self.is_foreign(paths::HEADERS);
         if let Some(path) = new_paths.union(&self.old_paths).find(|path| self.is_foreign(path)) {
             return Err(Error::ForeignFile(self.folder.join(path)));
         }
@@ -45,7 +64,8 @@ impl Destination {
         for path in &new_paths {
             self.write_in_place(path, &files::read_bytes(&site.join(path))?)?;
         }
-        self.write_manifest(new_paths.iter())
+        self.write_manifest(new_paths.iter())?;
+        Ok(Published { file_count: new_paths.len(), has_own_headers })
     }
 
     fn is_foreign(&self, path: &str) -> bool {
@@ -93,7 +113,7 @@ mod tests {
     use super::*;
 
     /// Publishes a site of these files, each with its own name as its content.
-    fn build(site: &Path, names: &[&str]) -> Result<(), Error> {
+    fn build(site: &Path, names: &[&str]) -> Result<Published, Error> {
         let built = tempfile::tempdir().unwrap();
         names.iter().for_each(|name| files::write(&built.path().join(name), name.as_bytes()).unwrap());
         Destination::open(site)?.publish(built.path())
@@ -112,6 +132,18 @@ mod tests {
         assert!(build(site, &["CNAME"]).unwrap_err().to_string().contains("CNAME, and won't replace it"));
         assert_eq!(fs::read(site.join("CNAME")).unwrap(), b"mine");
         assert!(site.join("index.html").exists(), "a refused build removes nothing");
+    }
+
+    #[test]
+    fn a_repository_and_a_hosts_settings_count_as_empty_and_survive_rebuilds() {
+        let folder = tempfile::tempdir().unwrap();
+        let site = folder.path();
+        let own_files = [".git/HEAD", ".DS_Store", ".nojekyll", "CNAME", "_headers"].map(|name| site.join(name));
+        own_files.iter().for_each(|file| files::write(file, b"mine").unwrap());
+        for _ in 0..2 {
+            assert!(build(site, &["index.html", ".nojekyll", "_headers"]).unwrap().has_own_headers);
+            assert!(own_files.iter().all(|file| files::has_content(file, b"mine")));
+        }
     }
 
     #[test]

@@ -1,29 +1,29 @@
 //! The site's absolute URL, and relative links between its pages.
 
-use std::fmt;
 use std::str::FromStr;
 
 /// The URL at which a site is published. It always ends in a slash: `https://example.org/cutset/`.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct SiteUrl(String);
+///
+/// The default is an unknown URL. Such a site leaves out everything that needs an absolute one.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct SiteUrl(Option<String>);
 
 impl SiteUrl {
-    /// Returns the URL's path, with a slash at each end: `/cutset/`.
+    pub(crate) fn is_known(&self) -> bool {
+        self.0.is_some()
+    }
+
+    /// Returns the URL's path, with a slash at each end: `/cutset/`. An unknown URL is assumed to be a server's root.
     pub(crate) fn base_path(&self) -> &str {
-        let (_scheme, rest) = self.0.split_once("://").expect("parsing checked the scheme");
+        let Some(url) = &self.0 else { return "/" };
+        let (_scheme, rest) = url.split_once("://").expect("parsing checked the scheme");
         let path_start = rest.find('/').expect("parsing added a trailing slash");
         &rest[path_start..]
     }
 
-    /// Returns the absolute URL of a path within the site.
-    pub(crate) fn join(&self, path: &str) -> String {
-        format!("{self}{path}")
-    }
-}
-
-impl fmt::Display for SiteUrl {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str(&self.0)
+    /// Returns the absolute URL of a path within the site, if the site's URL is known.
+    pub(crate) fn join(&self, path: &str) -> Option<String> {
+        self.0.as_ref().map(|url| format!("{url}{path}"))
     }
 }
 
@@ -34,7 +34,7 @@ impl FromStr for SiteUrl {
         let rest = text.strip_prefix("https://").or_else(|| text.strip_prefix("http://"));
         match rest {
             Some(rest) if !rest.is_empty() && !rest.starts_with('/') && !rest.contains(['?', '#', ' ', '"', '<']) => {
-                Ok(Self(format!("{}/", text.trim_end_matches('/'))))
+                Ok(Self(Some(format!("{}/", text.trim_end_matches('/')))))
             }
             _ => Err("expected the full URL of the published site, such as https://example.org/cutset/".into()),
         }

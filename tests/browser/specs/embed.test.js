@@ -68,13 +68,6 @@ describe('a lab in somebody else’s page', () => {
     await context.close();
   });
 
-  test('tells tools that have only its address how to embed it', async () => {
-    const frame = frameOf('electing-a-leader', 'two-leaders');
-    const { type, html } = await (await fetch(site.at(`${frame}oembed.json`))).json();
-    assert.equal(type, 'rich');
-    assert.match(html, new RegExp(`^<iframe src="https?://[^"]+/${frame}" title="`));
-  });
-
   test('a lesson can’t be framed', async () => {
     const { page, context, record } = await visit(browser, other.page(iframe(site.at(pages.lesson))));
     await until('the refusal', () => record.console, (all) => all.some(({ text }) => text.includes("frame-ancestors 'self'")));

@@ -7,14 +7,10 @@ use maud::{DOCTYPE, Markup, html};
 use super::context::Context;
 use super::icons;
 use crate::assets::bundles;
+use crate::headers::CONTENT_SECURITY_POLICY;
 use crate::paths;
 use crate::urls::SiteUrl;
 use crate::util::files;
-
-/// Set in a `<meta>` tag, so that it applies on any host. It lacks `frame-ancestors`, which only works in a header.
-pub(crate) const CONTENT_SECURITY_POLICY: &str = "default-src 'none'; script-src 'self' 'wasm-unsafe-eval'; \
-    style-src 'self'; img-src 'self' data:; font-src 'self'; connect-src 'self'; worker-src 'self'; \
-    manifest-src 'self'; base-uri 'none'; form-action 'none'";
 
 /// Fonts that the first screen needs.
 pub(crate) const PRELOADED_FONTS: [&str; 3] =
@@ -79,11 +75,11 @@ pub(crate) fn render(context: &Context, page: &PageMeta, body: &Markup) -> Strin
                 meta name="theme-color" media="(prefers-color-scheme: light)" content="#F6F4EF";
                 meta name="theme-color" media="(prefers-color-scheme: dark)" content="#0E141B";
                 meta name="color-scheme" content="light dark";
-                @if page.is_indexed {
+                @if !page.is_indexed {
+                    meta name="robots" content="noindex";
+                } @else if let Some(page_url) = &page_url {
                     link rel="canonical" href=(page_url);
                     meta property="og:url" content=(page_url);
-                } @else {
-                    meta name="robots" content="noindex";
                 }
                 @if context.path == paths::NOT_FOUND { meta name="base" content=(url.base_path()); }
                 (link_preview_tags(context, page))
@@ -128,14 +124,16 @@ fn link_preview_tags(context: &Context, page: &PageMeta) -> Markup {
         meta property="og:site_name" content=(context.course.title);
         meta property="og:title" content=(page.title);
         meta property="og:description" content=(page.description);
-        meta property="og:image" content=(image_url);
-        meta property="og:image:width" content="1200";
-        meta property="og:image:height" content="630";
-        meta property="og:image:alt" content=(image_alt);
-        meta name="twitter:card" content="summary_large_image";
+        @if let Some(image_url) = &image_url {
+            meta property="og:image" content=(image_url);
+            meta property="og:image:width" content="1200";
+            meta property="og:image:height" content="630";
+            meta property="og:image:alt" content=(image_alt);
+            meta name="twitter:card" content="summary_large_image";
+            meta name="twitter:image" content=(image_url);
+        }
         meta name="twitter:title" content=(page.title);
         meta name="twitter:description" content=(page.description);
-        meta name="twitter:image" content=(image_url);
     }
 }
 
@@ -168,7 +166,8 @@ const CONTENT_DIGEST_TAG_START: &str = r#"<meta name="edition" content=""#;
 /// With the digest, an open page detects that a newer version has different text, and the service worker recognises a
 /// page that a proxy has modified.
 pub(crate) fn with_content_digest(html: &str, url: &SiteUrl) -> String {
-    let digest = files::digest(html.replace(&url.join(""), "").as_bytes());
+    let without_url = url.join(paths::HOME).map(|root| html.replace(&root, ""));
+    let digest = files::digest(without_url.as_deref().unwrap_or(html).as_bytes());
     html.replacen("</head>", &format!("{CONTENT_DIGEST_TAG_START}{digest}\"></head>"), 1)
 }
 

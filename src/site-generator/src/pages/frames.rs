@@ -15,10 +15,10 @@ use crate::components::context::Context;
 use crate::components::document;
 use crate::components::icons::icon;
 use crate::error::Error;
-use crate::paths;
 use crate::urls::SiteUrl;
 use crate::util::files::TextFile;
 use crate::util::parallel;
+use crate::{headers, paths};
 
 /// Serves as both the page id and the lab id in the path of the playground's frame.
 const PLAYGROUND_ID: &str = "playground";
@@ -82,11 +82,12 @@ pub(super) fn render_all(site: &Context) -> Result<Vec<TextFile>, Error> {
 
 /// Returns each frame's [oEmbed](https://oembed.com) response, which lets other tools embed it given only its URL.
 pub(crate) fn oembed_files(course: &Course, url: &SiteUrl) -> Vec<TextFile> {
+    let Some(root) = url.join(paths::HOME) else { return Vec::new() };
     let to_file = |frame: &Frame| {
         let lab = &course.lab_in_edition(frame.edition, frame.source.id, frame.current_block).lab;
         let path = frame.path();
         let iframe = html! {
-            iframe src=(url.join(&path)) title=(lab.title) width=(WIDTH) height=(HEIGHT) allow="fullscreen" {}
+            iframe src={ (root) (path) } title=(lab.title) width=(WIDTH) height=(HEIGHT) allow="fullscreen" {}
         };
         let response = serde_json::json!({
             "version": "1.0",
@@ -96,7 +97,7 @@ pub(crate) fn oembed_files(course: &Course, url: &SiteUrl) -> Vec<TextFile> {
             "width": WIDTH,
             "height": HEIGHT,
             "provider_name": course.title,
-            "provider_url": url.to_string(),
+            "provider_url": root,
         });
         TextFile { path: path + OEMBED_FILE, content: response.to_string() }
     };
@@ -139,13 +140,15 @@ fn render_lab(context: &Context, frame: &Frame) -> Result<String, Error> {
     let chunks = figure::wasm_chunks(&lab, &block.lesson_text);
     let image_file = assets.preview_images.get(source.id).map_or("social.png", |image| &image.file);
     let preview_tags = html! {
-        link rel="alternate" type="application/json+oembed" href=(url.join(&context.path) + OEMBED_FILE);
+        @if let Some(frame_url) = url.join(&context.path) {
+            link rel="alternate" type="application/json+oembed" href={ (frame_url) (OEMBED_FILE) };
+            meta property="og:url" content=(frame_url);
+        }
         meta property="og:type" content="website";
-        meta property="og:url" content=(url.join(&context.path));
         meta property="og:site_name" content=(course.title);
         meta property="og:title" content=(lab.title);
         meta property="og:description" content=(lab.caption);
-        meta property="og:image" content=(url.join(image_file));
+        @if let Some(image_url) = url.join(image_file) { meta property="og:image" content=(image_url); }
     };
     let body = html! {
         main { h1.vh { (lab.title) } (poster(context, &lab, block)?) }
@@ -192,7 +195,7 @@ fn frame_document(
         html lang="en" {
             head {
                 meta charset="utf-8";
-                meta http-equiv="Content-Security-Policy" content=(document::CONTENT_SECURITY_POLICY);
+                meta http-equiv="Content-Security-Policy" content=(headers::CONTENT_SECURITY_POLICY);
                 meta name="viewport" content="width=device-width, initial-scale=1";
                 title { (title) " · " (course.title) }
                 meta name="robots" content="noindex";

@@ -17,7 +17,7 @@ pub(super) fn render(site: &Context, old_path: &str, new_path: &str) -> TextFile
                 meta charset="utf-8";
                 meta name="viewport" content="width=device-width, initial-scale=1";
                 title { "This page has moved" }
-                link rel="canonical" href=(url.join(new_path));
+                @if let Some(new_url) = url.join(new_path) { link rel="canonical" href=(new_url); }
                 meta http-equiv="refresh" content={ "0; url=" (target) };
                 script src=(links.to(&assets.theme_js)) {}
                 link rel="stylesheet" href=(links.to(&assets.style_css));

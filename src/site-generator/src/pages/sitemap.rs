@@ -5,14 +5,15 @@ use course::{Course, Lesson};
 use crate::paths;
 use crate::urls::SiteUrl;
 
-pub(crate) fn render(course: &Course, url: &SiteUrl) -> String {
+/// Returns `None` if the site's URL is unknown, because a sitemap can only hold absolute URLs.
+pub(crate) fn render(course: &Course, url: &SiteUrl) -> Option<String> {
     let mut xml = String::from("<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n");
     xml.push_str("<urlset xmlns=\"http://www.sitemaps.org/schemas/sitemap/0.9\">\n");
     for path in indexed_paths(course) {
-        xml.push_str(&format!("<url><loc>{}</loc></url>\n", url.join(&path).replace('&', "&amp;")));
+        xml.push_str(&format!("<url><loc>{}</loc></url>\n", url.join(&path)?.replace('&', "&amp;")));
     }
     xml.push_str("</urlset>\n");
-    xml
+    Some(xml)
 }
 
 fn indexed_paths(course: &Course) -> Vec<String> {
@@ -30,5 +31,6 @@ fn indexed_paths(course: &Course) -> Vec<String> {
 }
 
 pub(crate) fn robots_txt(url: &SiteUrl) -> String {
-    format!("User-agent: *\nAllow: /\nSitemap: {}\n", url.join("sitemap.xml"))
+    let sitemap_line = url.join("sitemap.xml").map(|sitemap| format!("Sitemap: {sitemap}\n"));
+    format!("User-agent: *\nAllow: /\n{}", sitemap_line.unwrap_or_default())
 }

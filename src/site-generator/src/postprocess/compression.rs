@@ -54,6 +54,14 @@ pub(crate) fn compress_site(folder: &Path, effort: Effort, cache: &DiskCache) ->
     Ok(())
 }
 
+/// Removes the copies, for a host that compresses files itself.
+pub fn remove_compressed_copies(folder: &Path) -> Result<(), Error> {
+    files::walk(folder)?
+        .iter()
+        .filter(|path| is_compressible(path))
+        .try_for_each(|path| files::remove_compressed_copies(path))
+}
+
 fn is_compressible(path: &Path) -> bool {
     COMPRESSIBLE_EXTENSIONS.iter().any(|extension| files::has_extension(path, extension))
 }

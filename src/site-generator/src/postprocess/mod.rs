@@ -3,4 +3,5 @@
 #[cfg(feature = "finish")]
 pub(crate) mod compression;
 pub(crate) mod service_worker;
+pub(crate) mod static_hosts;
 pub(crate) mod verify;

@@ -1,6 +1,6 @@
 //! Writes the service worker (`src/page/sw.js`), with the list of files that it caches for reading offline.
 //!
-//! This has to be the last step, because the list describes the files on disk.
+//! This has to follow every step that writes a cached file, because the list describes the files on disk.
 
 use std::collections::BTreeMap;
 use std::fs;
@@ -22,7 +22,8 @@ const WORKER: &str = "sw.js";
 const DISABLED_WORKER: &str = "sw-off.js";
 
 // Our pages never request these. They are for crawlers, hosts, or other sites' frames.
-const UNREQUESTED_FILES: [&str; 6] = [WORKER, DISABLED_WORKER, "robots.txt", "sitemap.xml", "social.png", "plate.png"];
+const UNREQUESTED_FILES: [&str; 7] =
+    [WORKER, DISABLED_WORKER, "_headers", "robots.txt", "sitemap.xml", "social.png", "plate.png"];
 const UNREQUESTED_FOLDERS: [&str; 3] = ["social", "hosting", "embed"];
 
 /// The room's status always has to come from the server.
@@ -152,6 +153,7 @@ mod tests {
             "404.html",
             "app-0123456789abcdef.wasm",
             "fonts/serif.woff2",
+            "_headers",
             "robots.txt",
             "sitemap.xml",
             "social.png",

@@ -10,6 +10,7 @@ use crate::components::document;
 use crate::components::render_cache::RenderCache;
 use crate::pages::{self, sitemap};
 use crate::postprocess::verify::Verifier;
+use crate::urls::SiteUrl;
 use crate::util::files::{self, TextFile};
 
 #[test]
@@ -32,6 +33,21 @@ fn only_absolute_urls_depend_on_where_the_site_is_published() {
         );
         assert!(!local.content.contains("=\"/"), "{path} has a root-relative link");
     }
+}
+
+#[test]
+fn a_site_without_a_url_leaves_out_what_needs_one() {
+    let url = SiteUrl::default();
+    let pages = pages::render_all(&course(), &assets(), &url, &RenderCache::default()).unwrap();
+    Verifier::default().verify(asset_folder().path(), &url, &pages).unwrap();
+    for TextFile { path, content } in &pages {
+        for text in ["127.0.0.1", "localhost", "canonical", "og:url", ":image", "oembed"] {
+            assert!(!content.contains(text), "{path} has {text}");
+        }
+    }
+    assert_eq!(pages::frames::oembed_files(&course(), &url), []);
+    assert_eq!(sitemap::render(&course(), &url), None);
+    assert_eq!(sitemap::robots_txt(&url), "User-agent: *\nAllow: /\n");
 }
 
 #[test]
@@ -87,7 +103,7 @@ fn a_site_without_a_search_index_has_no_search_button() {
 
 #[test]
 fn the_sitemap_lists_the_indexed_pages() {
-    let text = sitemap::render(&course(), &"https://example.org/a".parse().unwrap());
+    let text = sitemap::render(&course(), &"https://example.org/a".parse().unwrap()).unwrap();
     let listed: Vec<_> = text.split("<loc>").skip(1).map(|rest| rest.split('<').next().unwrap()).collect();
     assert_eq!(
         listed,

@@ -13,8 +13,8 @@ use crate::assets::{Assets, bundles, css, live_reload, prebuilt, project, stock,
 use crate::components::render_cache::RenderCache;
 use crate::error::Error;
 use crate::pages::{self, frames, placeholder, sitemap};
-use crate::postprocess::service_worker;
 use crate::postprocess::verify::Verifier;
+use crate::postprocess::{service_worker, static_hosts};
 use crate::search::SearchWriter;
 use crate::util::files::{self, TextFile};
 use crate::{link_previews, paths};
@@ -89,7 +89,10 @@ impl SiteWriter {
 
         let Config { out, url, asset_source, .. } = &self.config;
         let changed_count = self.page_files.replace(out, &pages)?;
-        files::write(&out.join("sitemap.xml"), sitemap::render(course, url).as_bytes())?;
+        match sitemap::render(course, url) {
+            Some(xml) => files::write(&out.join("sitemap.xml"), xml.as_bytes())?,
+            None => files::remove_with_copies(&out.join("sitemap.xml"))?,
+        }
         files::write(&out.join("robots.txt"), sitemap::robots_txt(url).as_bytes())?;
         if *asset_source == AssetSource::StockSite {
             stock::set_web_app_name(out, &course.title)?;
@@ -111,7 +114,10 @@ impl SiteWriter {
             self.disk_cache.prune()?;
         }
         match self.config.mode {
-            Mode::Release => service_worker::write_enabled(&self.config.out),
+            Mode::Release => {
+                service_worker::write_enabled(&self.config.out)?;
+                static_hosts::write_settings(&self.config.out)
+            }
             Mode::Draft => service_worker::write_disabled(&self.config.out),
         }
     }

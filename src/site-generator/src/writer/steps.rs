@@ -61,7 +61,7 @@ impl Steps {
             AssetSource::StockSite => Self {
                 css_naming: css::Naming::Hashed,
                 indexing: if is_release { Indexing::BeforePages } else { Indexing::ByCaller },
-                has_link_previews: is_release,
+                has_link_previews: is_release && config.url.is_known(),
                 verification: Verification::BeforeWriting,
                 // Even a draft is compressed, because a host may serve it to a room over a slow network.
                 #[cfg(feature = "finish")]

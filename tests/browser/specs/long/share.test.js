@@ -57,7 +57,7 @@ describe('the forms of the share sheet', () => {
     assert.match(await local.note(), /this machine only/);
     await local.context.close();
 
-    const prepare = ({ page }) => page.locator('link[rel="canonical"]').evaluate((link, path) => { link.href = `https://example.org/a/${path}`; }, pages.lesson);
+    const prepare = ({ page }) => page.evaluate((path) => { document.head.prepend(Object.assign(document.createElement('link'), { rel: 'canonical', href: `https://example.org/a/${path}` })); }, pages.lesson);
     const { context, plate, sheet, button, copied, note } = await open({ prepare });
     await button('Embed').click();
     await button('Dark').click();

@@ -8,18 +8,14 @@ use axum::http::header::{self, HeaderMap, HeaderName, HeaderValue};
 use axum::middleware::Next;
 use axum::response::Response;
 use httpdate::HttpDate;
+use site_generator::headers as site_headers;
 
 use super::paths;
 use crate::server::base_path::BasePath;
 
-/// Forbids inline scripts, inline styles and other origins. Compiling WASM needs `wasm-unsafe-eval`.
-const POLICY: &str = "default-src 'none'; script-src 'self' 'wasm-unsafe-eval'; style-src 'self'; \
-                      img-src 'self' data:; font-src 'self'; connect-src 'self'; worker-src 'self'; \
-                      manifest-src 'self'; base-uri 'none'; form-action 'none'";
-
 pub(super) async fn add_to_response(State(base): State<BasePath>, request: Request, next: Next) -> Response {
     let is_embeddable = paths::is_embeddable(request.uri().path(), &base);
-    let has_content_hash = paths::has_content_hash(request.uri().path());
+    let has_content_hash = site_headers::has_content_hash(request.uri().path());
     let mut response = next.run(request).await;
 
     let status = response.status();
@@ -33,12 +29,10 @@ pub(super) async fn add_to_response(State(base): State<BasePath>, request: Reque
 }
 
 fn add_security_headers(headers: &mut HeaderMap, is_embeddable: bool) {
-    // Embeddable pages omit the directive, because even `frame-ancestors *` would block slides opened from disk.
-    let framing = if is_embeddable { "" } else { "; frame-ancestors 'self'" };
-    set(headers, header::CONTENT_SECURITY_POLICY, &format!("{POLICY}{framing}"));
-    set(headers, header::X_CONTENT_TYPE_OPTIONS, "nosniff");
-    set(headers, header::REFERRER_POLICY, "no-referrer");
-    set(headers, HeaderName::from_static("permissions-policy"), "camera=(), microphone=(), geolocation=()");
+    set(headers, header::CONTENT_SECURITY_POLICY, &site_headers::content_security_policy(is_embeddable));
+    for (name, value) in site_headers::COMMON {
+        set(headers, HeaderName::from_static(name), value);
+    }
 }
 
 fn add_cache_headers(headers: &mut HeaderMap, status: StatusCode, has_content_hash: bool) {
@@ -47,9 +41,8 @@ fn add_cache_headers(headers: &mut HeaderMap, status: StatusCode, has_content_ha
         // Caches update their stored headers from a 304, so it must match the full response.
         set(headers, header::VARY, "accept-encoding");
     }
-    // A file with a content hash never changes. Browsers revalidate all others by their ETag.
     let is_immutable = has_content_hash && (status.is_success() || is_not_modified);
-    let cache_control = if is_immutable { "public, max-age=31536000, immutable" } else { "no-cache" };
+    let cache_control = site_headers::cache_control(is_immutable);
     headers.entry(header::CACHE_CONTROL).or_insert(HeaderValue::from_static(cache_control));
 }
 

@@ -77,7 +77,7 @@ impl SharedRun {
             } else {
                 ""
             },
-            if is_playground { "" } else { "Tools that support oEmbed take the address alone." },
+            if is_playground || published.is_none() { "" } else { "Tools that support oEmbed take the address alone." },
         ];
         Self {
             lab_id: lab.id.clone(),
