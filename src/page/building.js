@@ -9,6 +9,7 @@
  * @property {boolean} [reader] whether the playground's file reader is built
  * @property {boolean} [failed] whether the last build failed
  * @property {string[]} [problems] the errors in the course's files
+ * @property {string[]} [warnings] the warnings about the last good version
  * @property {number | null} revision changes with each edit; null unless files are watched
  */
 
@@ -17,6 +18,7 @@ const WATCHING_POLL_MS = 200;
 /** Polls in a row without an answer, after which the server counts as gone. */
 const MAX_UNANSWERED = 5;
 const DISMISSED = 'cutset.draft-note';
+const CLOSED_WARNINGS = 'cutset.closed-warnings';
 
 const statusUrl = new URL('building.json', import.meta.url);
 const hasCode = document.querySelector('meta[name="app-js"]') !== null;
@@ -67,14 +69,32 @@ problemPanel.className = 'course-errors';
 problemPanel.setAttribute('role', 'alert');
 let shownProblems = '';
 
-/** Lists the course's errors over the last good version, until they are fixed or closed. @param {string[]} problems */
-function showProblems(problems) {
+/** Identifies warnings without their line numbers, which change with any edit above them. @param {string[]} warnings */
+const fingerprint = warnings => warnings.map(warning => warning.replace(/:\d+:/, ':')).join('\n');
+
+/** @param {string[]} warnings */
+function wereClosed(warnings) {
+  try { return sessionStorage.getItem(CLOSED_WARNINGS) === fingerprint(warnings); } catch { return false; }
+}
+
+/**
+ * Lists the course's errors over the last good version, or else its warnings, until they are fixed or closed.
+ * @param {string[]} errors @param {string[]} warnings
+ */
+function showProblems(errors, warnings) {
+  const hasErrors = errors.length > 0;
+  const problems = hasErrors || wereClosed(warnings) ? errors : warnings;
   if (problems.join('\n') === shownProblems) return;
   shownProblems = problems.join('\n');
   if (problems.length === 0) return problemPanel.remove();
   const [head, close, list] = ['b', 'button', 'ol'].map(name => document.createElement(name));
-  head.textContent = `${problems.length === 1 ? 'One error' : `${problems.length} errors`}. This page updates when you save a fix.`;
-  Object.assign(close, { className: 'btn', textContent: 'Close', onclick: () => problemPanel.remove() });
+  const [noun, outlook] = hasErrors ? ['error', 'This page updates when you save a fix.'] : ['warning', 'Only you see this list.'];
+  head.textContent = `${problems.length === 1 ? `One ${noun}` : `${problems.length} ${noun}s`}. ${outlook}`;
+  Object.assign(close, { className: 'btn', textContent: 'Close' });
+  close.addEventListener('click', () => {
+    problemPanel.remove();
+    try { if (!hasErrors) sessionStorage.setItem(CLOSED_WARNINGS, fingerprint(warnings)); } catch { /* storage is off */ }
+  });
   list.tabIndex = 0;
   list.append(...problems.map(textContent => Object.assign(document.createElement('li'), { textContent })));
   problemPanel.replaceChildren(head, close, list);
@@ -82,8 +102,8 @@ function showProblems(problems) {
 }
 
 /** @param {Status} status */
-function show({ step, reader, failed, problems = [] }) {
-  showProblems(problems);
+function show({ step, reader, failed, problems = [], warnings = [] }) {
+  showProblems(problems, warnings);
   const files = document.querySelector('[data-dropped]');
   if (reader && files instanceof HTMLElement) files.dataset.reader ??= new URL('code/', import.meta.url).href;
   for (const note of posterNotes) {

@@ -2,6 +2,7 @@
 
 use std::fmt::Display;
 use std::io::{self, ErrorKind, Write as _};
+use std::path::Path;
 use std::process::exit;
 
 /// The exit code that a shell reports for a program killed by SIGPIPE: 128 plus the signal's number.
@@ -31,4 +32,16 @@ pub(crate) fn eprint(text: impl Display) {
 
 pub(crate) fn eprintln(text: impl Display) {
     eprint(format_args!("{text}\n"));
+}
+
+/// Formats a path for a command that the user can paste into a shell.
+pub(crate) fn shell_argument(path: &Path) -> String {
+    let text = path.display().to_string();
+    if text.is_empty() {
+        ".".to_owned()
+    } else if text.chars().all(|c| c.is_alphanumeric() || std::path::is_separator(c) || "._-:".contains(c)) {
+        text
+    } else {
+        format!("'{}'", text.replace('\'', r"'\''"))
+    }
 }

@@ -6,6 +6,7 @@ use course::problem::suggest;
 use course::{Course, Origin, Page, claims};
 
 use super::arguments::SeedRange;
+use super::warnings;
 use crate::error::CliError;
 use crate::{output, stock};
 
@@ -22,17 +23,21 @@ pub(crate) struct Options {
     /// List departures from the stock course's teaching rules, such as a lesson without a challenge
     #[arg(long)]
     advice: bool,
-    /// Fail if a lesson departs from those rules
+    /// Fail if there is a warning, or if a lesson departs from those rules
     #[arg(long)]
     strict: bool,
 }
 
 pub(super) fn run(options: &Options) -> Result<(), CliError> {
-    let default_dir = Path::new(if stock::is_course(Path::new(".")) { "." } else { "content" });
+    let default_dir =
+        Path::new([".", "content"].into_iter().find(|dir| stock::is_course(Path::new(dir))).unwrap_or("."));
     let course = stock::read_course(options.dir.as_deref().unwrap_or(default_dir))?;
     let pages = select_pages(&course, options.lesson.as_deref())?;
     match options.seeds {
-        Some(seeds) => verify_with_other_seeds(pages, seeds),
+        Some(seeds) => {
+            warnings::report(&select_problems(course.warnings.clone(), &pages, options), options.strict)?;
+            verify_with_other_seeds(pages, seeds)
+        }
         None => verify(&course, &pages, options),
     }
 }
@@ -47,13 +52,17 @@ fn select_pages<'a>(course: &'a Course, lesson_id: Option<&str>) -> Result<Vec<&
     Ok(vec![&lesson.page])
 }
 
+/// Drops the problems of other files if only one lesson is checked.
+fn select_problems(mut problems: Vec<course::Problem>, pages: &[&Page], options: &Options) -> Vec<course::Problem> {
+    problems.retain(|problem| options.lesson.is_none() || pages.iter().any(|page| page.file == problem.file));
+    problems
+}
+
 /// Prints the false claims, then any warnings and advice, then the totals.
 fn verify(course: &Course, pages: &[&Page], options: &Options) -> Result<(), CliError> {
     let mut report = claims::replay_pages(pages.iter().copied());
-    let mut problems = course::teaching_warnings(course);
-    if options.lesson.is_some() {
-        problems.retain(|problem| pages.iter().any(|page| page.file == problem.file));
-    } else {
+    let problems = select_problems(course::teaching_warnings(course), pages, options);
+    if options.lesson.is_none() {
         let repairs = course.repairs.iter().filter(|repair| !repair.file.starts_with("(stock)"));
         report.merge(claims::replay_repairs(repairs));
     }

@@ -13,6 +13,7 @@ mod poster;
 mod prerender;
 mod run;
 mod serve;
+mod warnings;
 
 use std::process::ExitCode;
 
@@ -22,9 +23,12 @@ use crate::error::CliError;
 #[derive(Debug, clap::Parser)]
 #[command(name = "cutset", version)]
 pub(crate) enum Command {
-    /// Start your own course, with one small lesson
+    /// Start your own course, from your Markdown files or with one small lesson
     #[cfg(feature = "finish")]
     New(own_course::new::Options),
+    /// Copy a stock lesson into your course, to adapt it
+    #[cfg(feature = "finish")]
+    Copy(own_course::copy::Options),
     /// Serve a course or a built site, for yourself or for a workshop
     Serve(serve::Options),
     /// Build a course into a static site
@@ -51,6 +55,8 @@ impl Command {
         match self {
             #[cfg(feature = "finish")]
             Self::New(options) => own_course::new::run(options)?,
+            #[cfg(feature = "finish")]
+            Self::Copy(options) => own_course::copy::run(options)?,
             Self::Serve(options) => serve::run(options)?,
             #[cfg(feature = "finish")]
             Self::Build(options) => own_course::build::run(options)?,

@@ -9,6 +9,8 @@ use std::path::PathBuf;
 
 use site_generator::{AssetSource, BuildInputs, Config, Mode, SiteUrl, SiteWriter};
 
+use super::warnings;
+use crate::error::CliError;
 use crate::{output, stock};
 
 #[derive(Clone, Debug, clap::Args)]
@@ -23,8 +25,11 @@ pub(crate) struct Options {
     #[arg(long, env = "TRUNK_STAGING_DIR", default_value = "dist")]
     out: PathBuf,
     /// The URL of the published site, used by the sitemap, link previews and the 404 page
-    #[arg(long, env = "CUTSET_URL", default_value = "http://127.0.0.1:8080/")]
-    url: SiteUrl,
+    #[arg(long, env = "CUTSET_URL")]
+    url: Option<SiteUrl>,
+    /// Fail if the course has a warning
+    #[arg(long)]
+    strict: bool,
     /// The previous build of the site, whose link preview images are reused
     #[arg(long, env = "TRUNK_DIST_DIR")]
     last: Option<PathBuf>,
@@ -67,7 +72,7 @@ impl Options {
             stock: stock::lessons(),
             style_folder: self.style.clone(),
             out: self.out.clone(),
-            url: self.url.clone(),
+            url: self.url.clone().unwrap_or_default(),
             asset_source: self.early.clone().map_or(AssetSource::Trunk, AssetSource::Project),
             mode: if self.quick { Mode::Draft } else { Mode::Release },
             build_inputs: BuildInputs {
@@ -84,13 +89,14 @@ impl Options {
     }
 }
 
-pub(crate) fn run(options: &Options) -> Result<(), site_generator::Error> {
+pub(crate) fn run(options: &Options) -> Result<(), CliError> {
     let mut writer = SiteWriter::new(options.to_config());
     if options.resident {
-        handle_requests(&mut writer);
+        handle_requests(&mut writer, options);
         return Ok(());
     }
     let course = writer.read_course()?;
+    warnings::report(&course.warnings, options.strict)?;
     let pages = writer.write(&course)?;
     writer.finish(&course, &pages)?;
     output::println(format_args!("{} pages in {}", pages.count(), options.out.display()));
@@ -98,17 +104,18 @@ pub(crate) fn run(options: &Options) -> Result<(), site_generator::Error> {
 }
 
 /// Runs until standard input is closed.
-fn handle_requests(writer: &mut SiteWriter) {
+fn handle_requests(writer: &mut SiteWriter, options: &Options) {
     for _request in stdin().lines().map_while(Result::ok) {
-        if let Err(error) = rebuild(writer) {
+        if let Err(error) = rebuild(writer, options) {
             output::eprintln(error);
             output::println("failed");
         }
     }
 }
 
-fn rebuild(writer: &mut SiteWriter) -> Result<(), site_generator::Error> {
+fn rebuild(writer: &mut SiteWriter, options: &Options) -> Result<(), CliError> {
     let course = writer.read_course()?;
+    warnings::report(&course.warnings, options.strict)?;
     let pages = writer.write(&course)?;
     output::println(format_args!("written {}", pages.changed_count()));
     writer.finish(&course, &pages)?;

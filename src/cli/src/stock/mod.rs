@@ -8,9 +8,10 @@ pub(crate) mod installed;
 
 use std::path::{Path, PathBuf};
 
-use course::{Course, ReadCache, Stock};
+use course::{Course, ReadCache, Stock, markdown_files};
 
 use crate::error::CliError;
+use crate::output::shell_argument;
 use embedded::EmbeddedFiles;
 
 /// Returns the source files of the stock course.
@@ -38,18 +39,46 @@ pub(crate) fn is_course(dir: &Path) -> bool {
     dir.join("course.toml").exists()
 }
 
-/// Fails unless `dir` has a course. The error suggests a nearby course, if there is one.
+/// Fails unless `dir` has a course. The error suggests a nearby course, or says how to start one.
 pub(crate) fn require_course(dir: &Path) -> Result<(), CliError> {
     if is_course(dir) {
         return Ok(());
     }
+    if dir.is_file() || markdown_files::is_markdown(dir) {
+        return Err(file_is_no_course(dir));
+    }
+    let argument = shell_argument(dir);
     let mut nearby_dirs = dir.ancestors().map(Path::to_owned).chain([dir.join("content")]);
     let help = match nearby_dirs.find(|nearby| is_course(nearby)) {
         Some(nearby) if nearby.as_os_str().is_empty() => "did you mean the current folder, `.`?".to_owned(),
         Some(nearby) => format!("did you mean {}?", nearby.display()),
-        None => format!("`cutset new {}` starts a course there", dir.display()),
+        None if markdown_files::find(dir).is_empty() => format!("`cutset new {argument}` starts a course there"),
+        None => format!("`cutset new {argument}` writes one that lists its Markdown files, and changes nothing else"),
     };
     Err(CliError(format!("{} has no course.toml; {help}", dir.display())))
+}
+
+/// Explains what to do with a file that was given instead of a course's folder.
+pub(crate) fn file_is_no_course(file: &Path) -> CliError {
+    if !file.exists() {
+        return CliError(format!("there is no file or folder {}", file.display()));
+    }
+    let help = match (file.ancestors().find(|dir| is_course(dir)), markdown_files::is_markdown(file)) {
+        (Some(dir), true) => format!(
+            "make sure that `lessons` in {} has {}, and name the folder `{}` instead",
+            dir.join("course.toml").display(),
+            course::manifest_edit::quote(&file.strip_prefix(dir).unwrap_or(file).to_string_lossy()),
+            shell_argument(dir)
+        ),
+        (Some(dir), false) => format!("name the folder `{}` instead", shell_argument(dir)),
+        (None, true) => format!(
+            "run `cutset new {}` to write a course.toml beside it, then name the folder `{}` instead",
+            shell_argument(file),
+            shell_argument(file.parent().unwrap_or(file))
+        ),
+        (None, false) => "name a folder with a course.toml, or start one with `cutset new FOLDER`".to_owned(),
+    };
+    CliError(format!("{} is a file, not a course; {help}", file.display()))
 }
 
 /// Returns the root of the source tree that this program was compiled from. It may no longer exist.

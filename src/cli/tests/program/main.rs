@@ -2,6 +2,8 @@
 
 mod draft;
 mod output;
+#[cfg(all(unix, feature = "finish"))]
+mod own_files;
 #[cfg(unix)]
 mod room;
 #[cfg(unix)]

@@ -62,7 +62,7 @@ pub(crate) fn load_lab_from_link(argument: &str) -> Result<Option<Lab>, CliError
 
 /// Splits `LESSON.md#LAB-ID`. The id is empty if the argument names only a lesson.
 fn split_lesson_and_id(argument: &str) -> Option<(&str, &str)> {
-    argument.split_once('#').or_else(|| argument.ends_with(".md").then_some((argument, "")))
+    if course::markdown_files::is_markdown(argument) { Some((argument, "")) } else { argument.rsplit_once('#') }
 }
 
 fn load_from_lesson(lesson: &Path, id: &str) -> Result<(LoadedLab, LessonText), CliError> {

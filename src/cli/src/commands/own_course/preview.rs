@@ -42,6 +42,8 @@ pub(crate) struct Status {
     /// Pages reload when it changes.
     revision: Option<u128>,
     problems: Vec<String>,
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub(crate) warnings: Vec<String>,
 }
 
 /// The status, shared between the watcher and the server.
@@ -124,6 +126,7 @@ impl Watcher {
         let pages = self.writer.write(&course)?;
         self.status.update(|status| {
             status.problems.clear();
+            status.warnings = course.warnings.iter().map(ToString::to_string).collect();
             if pages.changed_count() > 0 {
                 status.revision = new_revision();
             }

@@ -15,8 +15,12 @@ use crate::server::{BasePath, Room};
 /// the labs that participants are working on.
 pub(super) fn router(base: &BasePath, status: SharedStatus, room: Option<Arc<Room>>) -> Router {
     let handler = move |Extension(peer): Extension<Peer>| async move {
-        let is_participant = !peer.is_local && room.is_some_and(|room| room.is_open());
-        let status = if is_participant { Status::default() } else { status.get() };
+        let is_room_open = room.is_some_and(|room| room.is_open());
+        let mut status = if is_room_open && !peer.is_local { Status::default() } else { status.get() };
+        // A host may teach with warnings, so they stay off the projector and other people's screens.
+        if is_room_open || !peer.is_local {
+            status.warnings.clear();
+        }
         ([(CONTENT_TYPE, "application/json")], serde_json::json!(status).to_string())
     };
     Router::new().route(&format!("{base}building.json"), get(handler))

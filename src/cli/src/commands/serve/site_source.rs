@@ -38,6 +38,9 @@ impl SiteSource {
         if stock::is_course(dir) {
             return Ok((Self::start_preview(dir, options)?, name));
         }
+        if dir.is_file() {
+            return Err(stock::file_is_no_course(dir));
+        }
         if !dir.join("index.html").is_file() {
             let mut message = format!("{name} is neither a built site nor a course");
             if let Err(help) = stock::require_course(dir) {

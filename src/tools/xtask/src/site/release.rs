@@ -51,6 +51,7 @@ pub(crate) fn build(project: &Project, options: &Options) -> Result<()> {
     run_trunk(project, &compiled.app, &staging_dir)?;
     let mut prerender = cutset::prerender_command(project, &cutset, &staging_dir, None);
     prerender.arg("--reader").arg(&compiled.file_reader_dir).arg("--last").arg(project.dist_dir());
+    prerender.arg("--strict");
     if let Some(url) = &options.url {
         prerender.args(["--url", url]);
     }
@@ -66,6 +67,9 @@ pub(crate) fn build(project: &Project, options: &Options) -> Result<()> {
         stamp.save()?;
     }
     println!("Built dist/ in {}", format_duration(started.elapsed()));
+    if options.url.is_none() && env::var_os("CUTSET_URL").is_none() {
+        println!("Without --url, it has no sitemap, canonical links, pictures in link previews or oEmbed");
+    }
     Ok(())
 }
 

@@ -12,7 +12,7 @@ use crate::system::programs;
 use crate::{browser, package, tools};
 
 pub(super) fn test_package(project: &Project) -> Result<String> {
-    run_tests(project, &["hosts", "servers", "load", "own-course"], Duration::from_mins(15))
+    run_tests(project, &["hosts", "servers", "load", "own-course", "publishing"], Duration::from_mins(15))
 }
 
 pub(super) fn test_cargo_install(project: &Project) -> Result<String> {
