@@ -5,6 +5,7 @@
 mod attachment;
 mod file_store;
 mod folder;
+pub mod markdown_files;
 pub(crate) mod picture;
 mod refusal;
 mod source_files;

@@ -13,6 +13,7 @@ mod headlines;
 mod instructions;
 mod lesson_features;
 mod lesson_text;
+mod listed_files;
 mod many_mistakes;
 mod mutants;
 mod own_course;

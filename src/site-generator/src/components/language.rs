@@ -32,6 +32,7 @@ const INTERFACE: &[&str] = &[
     "[data-lessons-own]",
     ".debrief > summary",
     ".callout-head",
+    ".task",
     ".belief > b",
     ".the-point > b",
     ".speaker > b",

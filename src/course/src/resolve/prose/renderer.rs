@@ -182,6 +182,11 @@ impl<'a> Renderer<'_, 'a> {
                 };
                 cursor.output.push_trusted(images::render(&image, self.linker));
             }
+            ("summary", is_end) => {
+                // A click on a picture here should unfold the details, not open the picture.
+                cursor.is_in_link = !is_end;
+                cursor.output.push_untrusted_tag(html);
+            }
             ("table", false) => cursor.output.push_untrusted_tag(&format!("{TABLE_WRAPPER}{html}")),
             ("table", true) => cursor.output.push_untrusted_tag("</table></div>"),
             _ => cursor.output.push_untrusted_tag(html),
@@ -216,7 +221,7 @@ impl<'a> Renderer<'_, 'a> {
     }
 
     fn render_term(&mut self, id: Snippet<'_>, content: &[Token<'_>]) -> String {
-        let label = self.render(content);
+        let label = self.render_within(content, true);
         let Some(main_text) = &mut self.main_text else {
             id.location.error("a term can't be marked here", "mark it in the lesson's text");
             return label;
@@ -228,7 +233,7 @@ impl<'a> Renderer<'_, 'a> {
     }
 
     fn render_control(&mut self, link: &Token<'_>, content: &[Token<'_>]) -> Option<String> {
-        let label = self.render(content);
+        let label = self.render_within(content, true);
         let Some(main_text) = &mut self.main_text else {
             return link.location.fail("a control isn't allowed here", "put it in the lesson's text");
         };

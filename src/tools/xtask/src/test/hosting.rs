@@ -15,7 +15,11 @@ pub(super) fn test_package(project: &Project) -> Result<String> {
     if !cfg!(target_os = "linux") {
         return Err(Error::new("the hosting tests need Linux"));
     }
-    run_tests(project, &["hosts", "servers", "load", "own-course", "pictures"], Duration::from_mins(15))
+    run_tests(
+        project,
+        &["hosts", "servers", "load", "own-course", "own-site", "pictures", "publishing"],
+        Duration::from_mins(15),
+    )
 }
 
 pub(super) fn test_cargo_install(project: &Project) -> Result<String> {
