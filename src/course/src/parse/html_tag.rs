@@ -5,6 +5,8 @@ use std::collections::BTreeMap;
 use html_tokenizer::Token as HtmlToken;
 use pulldown_cmark::Event;
 
+use super::markdown::Token;
+
 /// Elements that stand between paragraphs, and their parts.
 pub(crate) const BLOCK_TAGS: &[&str] = &[
     "blockquote",
@@ -65,6 +67,14 @@ impl HtmlTag {
     pub(crate) fn from_event(event: &Event<'_>) -> Option<Self> {
         let Event::InlineHtml(html) = event else { return None };
         Self::parse(html)
+    }
+
+    pub(crate) fn all_in(tokens: &[Token<'_>]) -> impl Iterator<Item = Self> {
+        tokens.iter().filter_map(|token| Self::from_event(&token.event))
+    }
+
+    pub(super) fn has_end_tag(&self) -> bool {
+        !["br", "hr", "img", "wbr"].contains(&self.name.as_str())
     }
 
     pub(crate) fn attribute(&self, name: &str) -> Option<&str> {

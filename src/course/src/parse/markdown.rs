@@ -157,7 +157,9 @@ pub(crate) fn count_words(tokens: &[Token<'_>]) -> usize {
         Event::Text(text) | Event::Code(text) => Some(text),
         _ => None,
     });
-    texts.flat_map(|text| text.split_whitespace()).filter(|word| word.contains(char::is_alphanumeric)).count()
+    let words = texts.flat_map(|text| text.split_whitespace()).filter(|word| word.contains(char::is_alphanumeric));
+    // Chinese and Japanese have no spaces, so two of their characters count as a word.
+    words.map(|word| (word.matches(|c| matches!(c, '\u{3040}'..='\u{9fff}')).count() / 2).max(1)).sum()
 }
 
 /// Returns the text that a reader sees, which excludes the descriptions of pictures.

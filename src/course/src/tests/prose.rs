@@ -99,3 +99,8 @@ fn a_repeated_invalid_value_is_reported_in_each_paragraph() {
 fn a_character_class_in_a_code_block_is_not_a_footnote() {
     assert!(render("```sh\ngrep '[^a-z]'\n```").contains("[^a-z]"));
 }
+
+#[test]
+fn text_without_spaces_counts_as_many_words() {
+    assert_eq!(read_page("Raft 节点选举领导", &index()).unwrap().word_count, 4);
+}

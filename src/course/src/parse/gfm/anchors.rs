@@ -80,6 +80,9 @@ fn generated_ids(tokens: &[Token<'_>], blocks: &[FencedBlock<'_>]) -> BTreeSet<S
             (BlockKind::Recall, _) => ids.extend(["from-before".to_owned()]),
             (BlockKind::Lab | BlockKind::History, Some(id)) => {
                 ids.insert(format!("{id}-title"));
+                if block.kind == BlockKind::History {
+                    ids.insert(format!("{id}-keys"));
+                }
                 if block.toml.text.contains("challenge") {
                     ids.insert(format!("{id}-challenge"));
                 }

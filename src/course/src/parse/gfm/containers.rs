@@ -44,10 +44,10 @@ fn find_end_tags<'a>(elements: &[&[Token<'a>]], source: Snippet<'a>) -> Vec<usiz
             unclosed.clear();
         } else if matches!(element[0].event, Event::Start(Tag::Heading { level: HeadingLevel::H2, .. })) {
             // A `<div>` around the entire text must not cost the page its sections.
-            unclosed.remove("div");
-            unclosed.remove("p");
+            unclosed.retain(|name, _| ["details", "table"].contains(&name.as_str()));
         }
-        for tag in element.iter().filter_map(|token| HtmlTag::from_event(&token.event)).filter(HtmlTag::is_block) {
+        let is_html = element[0].event == Event::Start(Tag::HtmlBlock);
+        for tag in HtmlTag::all_in(element).filter(|tag| tag.has_end_tag() && (is_html || tag.is_block())) {
             let starts = unclosed.entry(tag.name).or_default();
             if !tag.is_end {
                 starts.push(index);

@@ -37,7 +37,8 @@ pub(crate) fn take_title(tokens: &mut Vec<Token<'_>>, declared_title: Option<&st
     }
     let content = take_content(&mut &tokens[start + 1..]);
     let title = strip_markup(content).split_whitespace().collect::<Vec<_>>().join(" ");
-    if !title.is_empty() && declared_title.is_some_and(|declared| slug(declared) != slug(&title)) {
+    let letters = |text| slug(text).replace('-', "");
+    if !title.is_empty() && declared_title.is_some_and(|declared| letters(declared) != letters(&title)) {
         return None;
     }
 

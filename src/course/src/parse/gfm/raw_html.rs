@@ -56,9 +56,11 @@ impl<'a> Splitter<'a> {
         }
         // A link that is still open in a list item can't contain a block.
         self.close_html_elements(start);
-        let has_block_tag =
-            content.iter().any(|token| HtmlTag::from_event(&token.event).is_some_and(|tag| tag.is_block()));
-        if has_block_tag {
+        let tags: Vec<_> = HtmlTag::all_in(&content).collect();
+        // A tag on its own, such as `<del>`, applies to the paragraphs up to its end tag.
+        let is_lone_tag =
+            content.iter().filter(|token| !token.is_blank()).count() == 1 && tags.iter().any(HtmlTag::has_end_tag);
+        if is_lone_tag || tags.iter().any(HtmlTag::is_block) {
             self.wrap(Tag::HtmlBlock, &content, start);
         } else {
             self.add_headings_and_paragraphs(&content);
@@ -93,6 +95,7 @@ impl<'a> Splitter<'a> {
                 HtmlToken::StartTag(tag) => tag.span,
                 HtmlToken::EndTag(tag) => tag.span,
                 HtmlToken::Comment(comment) => comment.span,
+                HtmlToken::Doctype(doctype) => doctype.span,
                 _ => continue,
             };
             let Some(text) = html.get(offset..span.start) else { continue };
@@ -107,7 +110,9 @@ impl<'a> Splitter<'a> {
             position.location.line += markup.matches('\n').count();
             offset = span.end;
         }
-        self.add_text(&html[offset..], &position);
+        let rest = &html[offset..];
+        let has_unfinished_tag = rest.split('<').skip(1).any(|after| after.starts_with(char::is_alphabetic));
+        if has_unfinished_tag { self.add_literal(rest, &position) } else { self.add_text(rest, &position) }
     }
 
     /// Adds the text between two tags, with its entities decoded.

@@ -42,9 +42,12 @@ impl<'a> Renderer<'_, 'a> {
     pub(crate) fn render_element(&mut self, tokens: &[Token<'_>]) -> String {
         let mut html = self.render(tokens);
         // The page's layout needs a single element, while HTML can be any mix of elements and text.
-        let has_block_tag =
-            tokens.iter().filter_map(|token| HtmlTag::from_event(&token.event)).any(|tag| tag.is_block());
-        if has_block_tag && matches!(tokens[0].event, Event::Start(Tag::HtmlBlock | Tag::Paragraph)) {
+        let is_html_block = match tokens[0].event {
+            Event::Start(Tag::HtmlBlock) => true,
+            Event::Start(Tag::Paragraph) => HtmlTag::all_in(tokens).any(|tag| tag.is_block()),
+            _ => false,
+        };
+        if is_html_block && !html.trim().is_empty() {
             html = format!("<div class=\"html-block\">{html}</div>\n");
         }
         while let Some((number, footnote)) = self.next_footnote() {

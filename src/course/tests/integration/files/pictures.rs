@@ -19,7 +19,7 @@ fn an_icon_is_inline_and_its_texts_stay_text() {
     assert_eq!(
         fixture.render("![{{x}} c₁](/.github/a.png#gh-dark-mode-only '\"<')").html,
         "<img class=\"image is-inline in-dark-only\" src=\"FILES/a.png\" alt=\"&#123;&#123;x}} c&#8321;\" \
-         width=\"16\" height=\"16\" title=\"&#34;&#60;\">"
+         width=\"16\" height=\"16\" title=\"&quot;&lt;\">"
     );
 }
 
@@ -89,5 +89,19 @@ fn a_cached_lesson_follows_a_picture_that_appears_and_changes() {
         let page = fixture.render("![Map](a/b/c.svg)");
         assert!(page.html.contains(width) && page.warnings.is_empty(), "{}", page.html);
         assert_eq!(fixture.read().unwrap().files, page.course.files);
+    }
+}
+
+#[test]
+fn an_img_tag_sets_the_size_and_keeps_the_proportions() {
+    let mut fixture = Fixture::new();
+    fixture.write("part/a.png", png(900, 300));
+    for (attribute, expected) in [
+        ("width=450", r#"width="450" height="150""#),
+        ("HEIGHT='100px'", r#"width="300" height="100""#),
+        ("width='49%'", r#"data-percent="45""#),
+    ] {
+        let html = fixture.render(&format!("<p align=center><img src=a.png {attribute}></p>")).html;
+        assert!(html.contains(expected), "{html}");
     }
 }
