@@ -38,11 +38,17 @@ impl<'a> ValueResolver<'a> {
 
     /// Replaces the values in text that was rendered from the Markdown at `start`.
     pub(super) fn fill(&mut self, text: &str, start: Location<'_>) -> String {
+        // Each search for a line resumes at the previous one, which keeps a long table linear.
+        let mut location = start;
         let mut filled = String::new();
         let mut rest = text;
         while let Some((before, inside)) = rest.split_once("{{") {
             if !self.is_value(inside) {
-                self.report_template_tag(inside, start);
+                let tag = inside.split(['{', '}']).next().unwrap_or_default();
+                let name =
+                    tag.split_whitespace().find(|word| word.chars().all(|c| c.is_alphanumeric() || "._#".contains(c)));
+                location.line = self.find_line(location, |line| line.contains(name.unwrap_or_default()));
+                report_template_tag(tag, location);
                 filled.extend([before, "{{"]);
                 rest = inside;
                 continue;
@@ -52,9 +58,9 @@ impl<'a> ValueResolver<'a> {
                 start.with_line(line).error("a value is not closed", "end it with }}, or write \\{{ for two braces");
                 break;
             };
-            let line = self.find_line(start, |line| line.contains(expression));
+            location.line = self.find_line(location, |line| line.contains(expression));
             filled.push_str(before);
-            filled.extend(self.evaluate(Snippet::new(expression, start.with_line(line))));
+            filled.extend(self.evaluate(Snippet::new(expression, location)));
             rest = after;
         }
         filled + rest
@@ -67,14 +73,6 @@ impl<'a> ValueResolver<'a> {
         let names_lab = words.next().is_some_and(|id| self.figures.labs.iter().any(|block| block.lab.id == id));
         let names_time = words.next().is_some_and(|time| time.ends_with('s') && time.parse::<Span>().is_ok());
         names_lab || names_time || is_arithmetic(expression)
-    }
-
-    fn report_template_tag(&self, text: &str, start: Location<'_>) {
-        // The parser has already reported an include.
-        if !text.starts_with("#include") {
-            let help = "put it in backticks, or write \\{{; a computed value looks like {{two-leaders 4s leaders}}";
-            start.with_line(self.find_line(start, |_| true)).advise("this template tag is shown as text", help);
-        }
     }
 
     /// Finds the first matching line from `start` on. The search wraps around, because a footnote can be anywhere.
@@ -108,6 +106,14 @@ impl<'a> ValueResolver<'a> {
         let measurement = Measurement { scenario: scenario.clone(), formatted: formatted.clone() };
         self.cache.0.insert(expression.text.to_owned(), measurement);
         Some(formatted)
+    }
+}
+
+fn report_template_tag(tag: &str, location: Location<'_>) {
+    // The parser has already reported an include.
+    if !tag.starts_with("#include") {
+        let help = "put it in backticks, or write \\{{; a computed value looks like {{two-leaders 4s leaders}}";
+        location.advise("this template tag is shown as text", help);
     }
 }
 

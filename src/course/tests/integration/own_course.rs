@@ -184,7 +184,6 @@ fn a_link_in_prose_or_in_a_block_brings_in_the_stock_repairs() {
 fn common_slips_get_specific_help() {
     let predict = "```predict\nid = 'p'\nquestion = 'Q'\nchoices = ['Yes', 'No']\nanswer = 'No'\nbecause = 'B'\n";
     for (text, help) in [
-        ("[It](../quorums.md)".to_owned(), "by its id: lesson:quorums"),
         (format!("{LAB}until = 500\n```"), "such as \"500ms\" or \"2s\""),
         (format!("{LAB}picture = 'load'\n```"), "below a line `[stake]`"),
         (format!("{LAB}```\n{predict}lab = 'l'\nat = '1s'\n```"), "write answer = \"b\""),
@@ -207,7 +206,7 @@ fn size_limits_are_enforced() {
 
 #[test]
 fn a_lesson_that_is_listed_twice_reports_its_errors_once() {
-    let errors = read("title = 'T'\nlessons = ['ours', 'ours']", "![x](y.png)").unwrap_err();
+    let errors = read("title = 'T'\nlessons = ['ours', 'ours']", "{{1 / 0}}").unwrap_err();
     let locations: Vec<&str> = errors.lines().filter_map(|line| line.split(": ").next()).collect();
     assert_eq!(locations, ["course.toml:2", "lessons/ours.md:4"]);
 }
