@@ -9,7 +9,7 @@ use pulldown_cmark::{Event, Options, Tag};
 
 use super::fenced::{self, FencedBlock};
 use super::front_matter::{self, FrontMatter};
-use super::gfm::{anchors, containers, headings, raw_html, text, unsupported};
+use super::gfm::{anchors, containers, formulas, headings, raw_html, text, unsupported};
 use super::markdown::{Token, take_content, tokenize_with};
 use super::spec::front_matter::PageSpec;
 use super::toml_text::Parsed;
@@ -31,6 +31,10 @@ pub(crate) struct Body<'a> {
     pub(crate) source: Snippet<'a>,
     /// The names and values of the front matter's fields that are shown above the text.
     pub(crate) properties: Vec<(String, String)>,
+    /// Whether it has TOML front matter or one of our blocks. In any other file, `{{1 - 2}}` is not a calculation.
+    pub(crate) is_written_for_cutset: bool,
+    /// Whether the author has numbered the sections, so that we must not.
+    pub(crate) has_section_numbers: bool,
     pub(crate) nodes: Vec<Node<'a>>,
     /// The footnotes' definitions, by their labels in lower case.
     pub(crate) footnotes: BTreeMap<String, Footnote<'a>>,
@@ -64,11 +68,13 @@ pub(crate) fn parse<T: PageSpec>(file: Snippet<'_>) -> Option<Document<'_, T>> {
 
     let declared_title = spec.and_then(T::title).map(toml::Spanned::get_ref).or(plain.title.as_ref());
     let heading = headings::take_title(&mut tokens, declared_title.map(String::as_str));
+    let body = build_body(&tokens, source);
+    let is_written_for_cutset = front_matter::is_toml(file) || body.fenced_blocks().next().is_some();
     Some(Document {
         front_matter: parsed,
         default_title: plain.title.or(heading).unwrap_or_else(|| title_from_path(Path::new(file.location.file))),
         default_deck: plain.deck,
-        body: Body { properties: plain.properties, ..build_body(&tokens, source) },
+        body: Body { properties: plain.properties, is_written_for_cutset, ..body },
     })
 }
 
@@ -78,10 +84,11 @@ pub(crate) fn parse_body(source: Snippet<'_>) -> Body<'_> {
 }
 
 fn tokenize_page<'a>(source: Snippet<'a>, reserved_ids: &[&str]) -> Vec<Token<'a>> {
-    let tokens = tokenize_with(source, Options::ENABLE_STRIKETHROUGH | Options::ENABLE_TASKLISTS);
+    let extensions = Options::ENABLE_STRIKETHROUGH | Options::ENABLE_TASKLISTS;
+    let tokens = formulas::tokenize(source, extensions).unwrap_or_else(|| tokenize_with(source, extensions));
     let tokens = headings::restore_braces(tokens, source.text);
     let tokens = text::merge(&raw_html::split(&tokens));
-    unsupported::report(&tokens, source);
+    unsupported::report(&tokens);
     // GitHub derives a heading's id from an emoji's code, not from the emoji.
     let tokens = anchors::assign(tokens, source, reserved_ids);
     text::add_links_and_emoji(tokens)
@@ -98,7 +105,8 @@ fn build_body<'a>(tokens: &[Token<'a>], source: Snippet<'a>) -> Body<'a> {
             None => Node::Prose(element),
         });
     }
-    Body { source, properties: Vec::new(), nodes, footnotes }
+    let has_section_numbers = headings::are_sections_numbered(&tokens);
+    Body { source, properties: Vec::new(), is_written_for_cutset: true, has_section_numbers, nodes, footnotes }
 }
 
 /// Turns `2026-03-14-checkout_outage.md` into "2026-03-14 checkout outage". A README is named after its folder.

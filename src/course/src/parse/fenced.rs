@@ -55,6 +55,9 @@ impl<'a> FencedBlock<'a> {
 
 pub(super) fn parse(kind: BlockKind, toml: Snippet<'_>) -> FencedBlock<'_> {
     let spec = match kind {
+        _ if !toml.text.trim().is_empty() && !toml.text.contains('=') => toml
+            .at_opening_fence()
+            .fail(format!("a `{kind}` block has to contain TOML"), "to show it as it is, write ```text"),
         BlockKind::Lab => lab::parse(toml, LabOrigin::Page).map(Box::new).map(BlockSpec::Lab),
         BlockKind::History => parse_spec(toml).map(BlockSpec::History),
         BlockKind::Predict => {

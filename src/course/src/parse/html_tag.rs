@@ -39,8 +39,7 @@ pub(crate) const INLINE_TAGS: &[&str] = &[
     "samp", "small", "strike", "strong", "sub", "sup", "tt", "u", "var", "wbr",
 ];
 /// Tags that are dropped, while their content stays.
-pub(super) const IGNORED_TAGS: &[&str] =
-    &["big", "center", "col", "colgroup", "font", "nobr", "picture", "section", "source", "span", "time"];
+pub(super) const IGNORED_TAGS: &[&str] = &["big", "center", "col", "colgroup", "font", "nobr", "picture", "span"];
 
 pub(crate) struct HtmlTag {
     /// In lower case.

@@ -96,6 +96,10 @@ pub(super) fn tokenize_with(markdown: Snippet<'_>, extensions: Options) -> Vec<T
         if follows_emphasis && event == Event::Text("‘".into()) {
             event = Event::Text("’".into());
         }
+        // After a digit, a quote that would open stands for inches or seconds.
+        if event == Event::Text("“".into()) && markdown.text[..range.start].ends_with(|c: char| c.is_ascii_digit()) {
+            event = Event::Text(markdown.text[range.clone()].into());
+        }
         // Only quotes are curled. Hyphens and dots may be part of a command, such as `--force` or `./...`.
         if let Event::Text(text) = &mut event
             && text.starts_with(['–', '—', '…'])

@@ -16,7 +16,8 @@ use crate::types::{Block, Page, Practice};
 pub(crate) fn resolve<'a>(body: &'a Body<'a>, linker: &mut Linker<'a>, cache: &mut ValueCache) -> Page {
     let figures = Figures::resolve(body, linker.lesson_number());
 
-    let values = ValueResolver::new(body.source, &figures, cache);
+    let values = ValueResolver::new(body, &figures, cache);
+    let numbering_prefix = linker.lesson_number().filter(|_| !body.has_section_numbers);
     let mut builder = PageBuilder {
         context: PageContext { linker, figures: &figures, values },
         footnotes: Footnotes::new(&body.footnotes),
@@ -25,6 +26,7 @@ pub(crate) fn resolve<'a>(body: &'a Body<'a>, linker: &mut Linker<'a>, cache: &m
             word_count: body.footnotes.values().map(|footnote| count_words(&footnote.tokens)).sum(),
             ..Page::default()
         },
+        numbering_prefix,
         pending_html: render_properties(&body.properties),
     };
     for node in &body.nodes {
@@ -42,6 +44,7 @@ struct PageBuilder<'r, 'a> {
     context: PageContext<'r, 'a>,
     footnotes: Footnotes<'a>,
     page: Page,
+    numbering_prefix: Option<u32>,
     /// Consecutive prose, which becomes a single [`Block::Html`].
     pending_html: String,
 }
@@ -54,8 +57,12 @@ impl PageBuilder<'_, '_> {
                 Some(Practice { first_block: self.page.body.len(), words_before: self.page.word_count });
         }
         self.page.word_count += count_words(tokens);
-        let main_text =
-            MainText { figures: self.context.figures, footnotes: &mut self.footnotes, page: &mut self.page };
+        let main_text = MainText {
+            figures: self.context.figures,
+            footnotes: &mut self.footnotes,
+            page: &mut self.page,
+            numbering_prefix: self.numbering_prefix,
+        };
         let html = Renderer { linker: self.context.linker, main_text: Some(main_text) }.render_element(tokens);
         self.pending_html += &self.context.values.fill(&html, tokens[0].location);
     }

@@ -9,6 +9,7 @@ use sim::{Span, Time};
 
 use super::figures::Figures;
 use crate::parse::arithmetic;
+use crate::parse::document::Body;
 use crate::problem::{Location, ProblemKind};
 use crate::snippet::Snippet;
 
@@ -27,13 +28,19 @@ struct Measurement {
 pub(crate) struct ValueResolver<'a> {
     /// The lines of the page's Markdown that contain `{{`. Values are filled in after rendering, which loses their lines.
     source_lines: Vec<Snippet<'a>>,
+    allows_arithmetic: bool,
     figures: &'a Figures,
     cache: &'a mut ValueCache,
 }
 
 impl<'a> ValueResolver<'a> {
-    pub(super) fn new(source: Snippet<'a>, figures: &'a Figures, cache: &'a mut ValueCache) -> Self {
-        Self { source_lines: source.lines().filter(|line| line.text.contains("{{")).collect(), figures, cache }
+    pub(super) fn new(body: &Body<'a>, figures: &'a Figures, cache: &'a mut ValueCache) -> Self {
+        Self {
+            source_lines: body.source.lines().filter(|line| line.text.contains("{{")).collect(),
+            allows_arithmetic: body.is_written_for_cutset,
+            figures,
+            cache,
+        }
     }
 
     /// Replaces the values in text that was rendered from the Markdown at `start`.
@@ -72,7 +79,7 @@ impl<'a> ValueResolver<'a> {
         let mut words = expression.split_whitespace();
         let names_lab = words.next().is_some_and(|id| self.figures.labs.iter().any(|block| block.lab.id == id));
         let names_time = words.next().is_some_and(|time| time.ends_with('s') && time.parse::<Span>().is_ok());
-        names_lab || names_time || is_arithmetic(expression)
+        names_lab || names_time || (self.allows_arithmetic && is_arithmetic(expression))
     }
 
     /// Finds the first matching line from `start` on. The search wraps around, because a footnote can be anywhere.

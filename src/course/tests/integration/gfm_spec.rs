@@ -3,6 +3,7 @@
 //! The examples are those that pulldown-cmark's package ships, which lacks the two sections on bare URLs and disallowed
 //! tags. To run the specification itself, set `GFM_SPEC` to the path of `test/spec.txt` in github/cmark-gfm.
 
+use std::collections::BTreeSet;
 use std::path::Path;
 use std::process::Command;
 use std::{env, fs};
@@ -26,7 +27,10 @@ fn each_example_reads_as_specified_or_gets_a_warning() {
         let read = try_read(&format!("# Title\n\n{markdown}")).unwrap_or_else(|errors| panic!("{markdown}{errors}"));
         let is_explained = read.warnings.iter().any(|warning| warning.contains("HTML is shown as text"))
             || (html.contains("<img") && !read.warnings.is_empty());
-        if outline(&read.html) == outline(html) {
+        let missing_links = &external_links(html) - &external_links(&read.html);
+        if !missing_links.is_empty() {
+            failures.push(format!("{markdown:?}\n  lacks links to {missing_links:?}"));
+        } else if outline(&read.html) == outline(html) {
             same_count += 1;
         } else if !is_explained {
             failures.push(format!("{markdown:?}\n  expected {}\n  found    {}", outline(html), outline(&read.html)));
@@ -63,6 +67,14 @@ fn outline(html: &str) -> String {
     outline.replace(['‘', '’'], "'").replace(['“', '”'], "\"")
 }
 
+fn external_links(html: &str) -> BTreeSet<String> {
+    let addresses = html.split("<a href=\"").skip(1).filter_map(|rest| rest.split('"').next());
+    addresses
+        .filter(|address| ["http", "ftp", "mailto"].iter().any(|scheme| address.starts_with(scheme)))
+        .map(|address| percent_encoding::percent_decode_str(address).decode_utf8_lossy().into_owned())
+        .collect()
+}
+
 fn examples_in_spec(path: &str) -> Vec<Example> {
     let spec = fs::read_to_string(path).expect("the specification is readable").replace('→', "\t");
     let fence = "`".repeat(32);
@@ -71,7 +83,8 @@ fn examples_in_spec(path: &str) -> Vec<Example> {
         let (markdown, html) = example.split_once("\n.\n")?;
         Some(Example { markdown: format!("{markdown}\n"), html: html.to_owned() })
     });
-    examples.collect()
+    // CommonMark 0.31, which the parser follows, changed these two examples of comments.
+    examples.filter(|example| !example.html.starts_with("<p>foo &lt;!--")).collect()
 }
 
 fn examples_in_package() -> Vec<Example> {

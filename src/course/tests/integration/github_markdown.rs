@@ -55,6 +55,7 @@ fn ids(markdown: &str) -> String {
 fn the_title_is_from_the_front_matter_the_first_heading_or_the_file_name() {
     for (markdown, title) in [
         ("# The **big** `stall`\n\nText.", "The big stall"),
+        ("# Stall: ~~open~~ closed", "Stall: closed"),
         ("Stall\n=====", "Stall"),
         ("<div align=center>\n<h1>Stall</h1>\n</div>", "Stall"),
         ("---\ntitle: '1. [RFC] *Stall*'\n---\n# Other", "1. [RFC] *Stall*"),
@@ -131,6 +132,9 @@ fn githubs_extensions_are_rendered() {
         ("\"www.e.org\", main.rs", "“<a href=\"http://www.e.org\" rel=\"noopener\">www.e.org</a>”, main.rs"),
         ("ops@e.org: git@e.org:a/b", "ops@e.org</a>: git@e.org:a/b"),
         (":fire::fire: a:b:c `:fire:` <code>:fire:</code>", "🔥🔥 a:b:c <code>:fire:</code> <code>:fire:</code>"),
+        ("<code>a=\"b\"</code> in a 19\" rack", "<code>a=\"b\"</code> in a 19\" rack"),
+        ("if [[ -f x ]]", "if [[ -f x ]]"),
+        ("## 1. Cause\n## 2. Fix", "<a href=\"#2-fix\">2. Fix</a>"),
         ("go test ./... --force -- x", "go test ./... --force -- x"),
         ("$5 or $10 at $HOST:$PORT", "$5 or $10 at $HOST:$PORT"),
         ("## GET /users/{id}", "GET /users/&#123;id}</a>"),
@@ -156,7 +160,7 @@ fn a_footnote_can_be_long_and_cited_anywhere() {
 #[test]
 fn html_can_contain_markdown_and_is_closed_for_the_author() {
     assert_contains(
-        "<DETAILS open>\n<summary>A &amp; B</summary>\n\n`{{x}}` {{2 * 3}}\n\n</details>\n\nAfter.",
+        "+++\n+++\n<DETAILS open>\n<summary>A &amp; B</summary>\n\n`{{x}}` {{2 * 3}}\n\n</details>\n\nAfter.",
         "<details open=\"\"><summary>A &amp; B</summary><p><code>&#123;&#123;x}}</code> 6</p></details></div><p>After.</p>",
     );
     assert_contains("<b>a <a href='https://e.org'>b\n\nc", "rel=\"noopener\">b</a></b></p>");
@@ -198,6 +202,9 @@ fn unsupported_syntax_stays_visible_and_gets_a_warning_on_its_line() {
         (":::tip\nkept\n:::", "3: this callout is shown as text"),
         ("It is $kept^2$.", "3: this formula is shown as text"),
         ("a\n{{< kept >}}", "4: this template tag is shown as text"),
+        ("kept {{2026-03-14}}", "3: this template tag is shown as text"),
+        ("```Note\nask = 'kept'\n```", "3: this `Note` block is shown to readers as code"),
+        ("Copy <source> to kept.", "3: HTML is shown as text"),
         ("{% kept %}", "3: this template tag is shown as text"),
         ("## {{ kept }}", "3: braces in a heading are shown as text"),
         ("<div>\n<kept>\n</div>", "4: HTML is shown as text"),
@@ -218,4 +225,9 @@ fn invalid_yaml_is_left_out_with_a_warning() {
         assert!(read.warnings[0].starts_with("3: the front matter is left out"), "{:?}", read.warnings);
         assert_eq!(read.html, "<p>Text.</p>\n");
     }
+}
+
+#[test]
+fn a_formula_keeps_its_characters() {
+    assert_eq!(try_read(r"$a*b*\{c\}$ at $A:$B").unwrap().html, "<p><code>$a*b*\\{c\\}$</code> at $A:$B</p>\n");
 }

@@ -55,7 +55,7 @@ pub(super) fn split<T: PageSpec>(file: Snippet<'_>) -> Option<(FrontMatter<'_, T
     if let Some((toml, body)) = split_at_delimiters(file, "+++") {
         return Some((from_toml(toml), body));
     }
-    if file.text.split_whitespace().next() == Some("+++") {
+    if is_toml(file) {
         return file.location.fail("the front matter is not closed", "end it with a line of +++");
     }
     if let Some((source, body)) = split_at_delimiters(file, "---")
@@ -64,6 +64,10 @@ pub(super) fn split<T: PageSpec>(file: Snippet<'_>) -> Option<(FrontMatter<'_, T
         return Some((from_yaml(&fields, source), body));
     }
     Some((from_toml(file.slice(0..0)), file))
+}
+
+pub(super) fn is_toml(file: Snippet<'_>) -> bool {
+    file.text.split_whitespace().next() == Some("+++")
 }
 
 fn from_yaml<'a, T: PageSpec>(fields: &[yaml::Field], source: Snippet<'a>) -> FrontMatter<'a, T> {

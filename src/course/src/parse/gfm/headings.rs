@@ -36,13 +36,14 @@ pub(crate) fn take_title(tokens: &mut Vec<Token<'_>>, declared_title: Option<&st
         return None;
     }
     let content = take_content(&mut &tokens[start + 1..]);
-    let title = strip_markup(content).split_whitespace().collect::<Vec<_>>().join(" ");
+    let current = split_elements(content).filter(|element| element[0].event != Event::Start(Tag::Strikethrough));
+    let title = current.map(strip_markup).collect::<String>().split_whitespace().collect::<Vec<_>>().join(" ");
     let letters = |text| slug(text).replace('-', "");
     if !title.is_empty() && declared_title.is_some_and(|declared| letters(declared) != letters(&title)) {
         return None;
     }
 
-    // A title is plain text, so its anchors, pictures, links and footnotes move to a paragraph below it.
+    // A title is plain text, so its anchors, pictures, links, footnotes and struck-out words move below it.
     let position = &tokens[start];
     let mut paragraph = vec![position.with_event(Event::Start(Tag::Paragraph))];
     paragraph.extend(id.as_ref().map(|id| position.with_anchor(id)));
@@ -58,7 +59,10 @@ pub(crate) fn take_title(tokens: &mut Vec<Token<'_>>, declared_title: Option<&st
 
 fn is_more_than_text(token: &Token<'_>) -> bool {
     token.anchor.is_some()
-        || matches!(token.event, Event::Start(Tag::Link { .. } | Tag::Image { .. }) | Event::FootnoteReference(_))
+        || matches!(
+            token.event,
+            Event::Start(Tag::Link { .. } | Tag::Image { .. } | Tag::Strikethrough) | Event::FootnoteReference(_)
+        )
         || HtmlTag::from_event(&token.event).is_some_and(|tag| tag.name == "img")
 }
 
@@ -85,6 +89,14 @@ pub(crate) fn demote_nested(tokens: &mut [Token<'_>]) {
             *level = HeadingLevel::H4.max(*level);
         }
     }
+}
+
+/// Returns whether several sections start with a number such as `2.`, `2)` or `2.1`.
+pub(crate) fn are_sections_numbered(tokens: &[Token<'_>]) -> bool {
+    let sections = split_elements(tokens).filter(|element| level_of(&element[0]) == Some(HeadingLevel::H2));
+    let is_numbered =
+        |title: &String| title.split_once(['.', ')']).is_some_and(|(number, _)| number.parse::<u8>().is_ok());
+    sections.map(strip_markup).filter(is_numbered).count() > 1
 }
 
 fn level_of(token: &Token<'_>) -> Option<HeadingLevel> {

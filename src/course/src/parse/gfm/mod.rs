@@ -2,6 +2,7 @@
 
 pub(super) mod anchors;
 pub(super) mod containers;
+pub(super) mod formulas;
 pub(super) mod headings;
 pub(super) mod raw_html;
 pub(super) mod text;

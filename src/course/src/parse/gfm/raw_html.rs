@@ -137,6 +137,9 @@ impl<'a> Splitter<'a> {
             self.add_heading_tag(tag, level, position);
         } else if name == "img" || tag.is_block() || INLINE_TAGS.contains(&name) {
             self.output.push(position.with_event(Event::InlineHtml(markup.to_owned().into())));
+        } else if name == "source" && tag.attribute("srcset").is_some() {
+            // A `<picture>` shows its `<img>` instead.
+            return;
         } else if !IGNORED_TAGS.contains(&name) {
             return self.add_literal(markup, position);
         }

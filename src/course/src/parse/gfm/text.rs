@@ -6,6 +6,8 @@ use pulldown_cmark::{Event, Tag, TagEnd};
 use crate::parse::html_tag::HtmlTag;
 use crate::parse::markdown::{Token, strip_markup};
 
+const CURLED_QUOTES: [char; 4] = ['‘', '’', '“', '”'];
+
 /// Joins neighbouring texts. The parser splits them at every character that might have been markup.
 pub(crate) fn merge<'a>(tokens: &[Token<'a>]) -> Vec<Token<'a>> {
     let is_text = |token: &Token<'_>| matches!(token.event, Event::Text(_)) && token.anchor.is_none();
@@ -36,6 +38,13 @@ pub(crate) fn add_links_and_emoji(tokens: Vec<Token<'_>>) -> Vec<Token<'_>> {
                 push_text(text, &links, &token, &mut output);
                 continue;
             }
+            // The parser curls quotes inside `<code>` too.
+            Event::Text(text)
+                if is_in_code && text.contains(CURLED_QUOTES) && !token.source().contains(CURLED_QUOTES) =>
+            {
+                output.push(token.with_text(&text.replace(['‘', '’'], "'").replace(['“', '”'], "\"")));
+                continue;
+            }
             event => is_in_code = is_code_after(event, is_in_code),
         }
         output.push(token);
@@ -48,7 +57,7 @@ pub(super) fn is_code_after(event: &Event<'_>, was_code: bool) -> bool {
     match (event, HtmlTag::from_event(event)) {
         (Event::Start(Tag::CodeBlock(_)), _) => true,
         (Event::End(TagEnd::CodeBlock | TagEnd::Paragraph | TagEnd::HtmlBlock), _) => false,
-        (_, Some(tag)) if ["code", "kbd", "pre", "tt"].contains(&tag.name.as_str()) => !tag.is_end,
+        (_, Some(tag)) if ["code", "kbd", "pre", "samp", "tt"].contains(&tag.name.as_str()) => !tag.is_end,
         _ => was_code,
     }
 }

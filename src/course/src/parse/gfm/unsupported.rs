@@ -1,9 +1,11 @@
 //! Warns about syntax that GitHub or another tool would render, but that a lesson shows as it was typed.
 
-use pulldown_cmark::{CodeBlockKind, Event, Options, Tag};
+use pulldown_cmark::{CodeBlockKind, Event, Tag};
+use strum::VariantNames;
 
 use super::text::is_code_after;
-use crate::parse::markdown::{Token, language_of, tokenize_with};
+use crate::parse::fenced::BlockKind;
+use crate::parse::markdown::{Token, language_of};
 use crate::snippet::Snippet;
 
 /// The languages of fenced blocks that other tools draw.
@@ -12,7 +14,7 @@ const DRAWN_LANGUAGES: [&str; 8] = ["geojson", "graphviz", "math", "mermaid", "p
 const INCLUDES: [&str; 7] =
     ["{{#include", "{{#rustdoc_include", "{{#playground", "--8<--", "{% include", "<<< @", "[!INCLUDE"];
 
-pub(crate) fn report(tokens: &[Token<'_>], source: Snippet<'_>) {
+pub(crate) fn report(tokens: &[Token<'_>]) {
     let mut is_in_code = false;
     for token in tokens {
         is_in_code = is_code_after(&token.event, is_in_code);
@@ -22,6 +24,12 @@ pub(crate) fn report(tokens: &[Token<'_>], source: Snippet<'_>) {
                 if DRAWN_LANGUAGES.contains(&language.as_str()) {
                     let help = "export it as SVG or PNG, and write ![description](picture.svg)";
                     token.location.advise(format!("this `{language}` block is shown as code, not drawn"), help);
+                } else if let Some(kind) = resembling_block(&language)
+                    && info.as_ref() != kind
+                    && token.source().contains('=')
+                {
+                    let help = format!("write ```{kind} if you meant Cutset's block, or else ```text");
+                    token.location.advise(format!("this `{info}` block is shown to readers as code"), help);
                 }
             }
             Event::Text(text) => {
@@ -36,7 +44,11 @@ pub(crate) fn report(tokens: &[Token<'_>], source: Snippet<'_>) {
             _ => {}
         }
     }
-    report_formulas(source);
+}
+
+/// Finds the block that a misspelt name stands for. Otherwise speaker notes would be published unnoticed.
+fn resembling_block(language: &str) -> Option<&'static str> {
+    BlockKind::VARIANTS.iter().copied().find(|kind| strsim::damerau_levenshtein(language, kind) <= 1)
 }
 
 fn report_in_prose(Snippet { text, location }: Snippet<'_>) {
@@ -50,7 +62,9 @@ fn report_in_prose(Snippet { text, location }: Snippet<'_>) {
         location.advise("this callout is shown as text", help);
     } else if ["[toc]", "[[toc]]", "[[_toc_]]", "{:toc}"].contains(&text.trim().to_lowercase().as_str()) {
         location.advise("this table of contents is shown as text", "remove it: the page has its own");
-    } else if let Some(target) = between(text, "[[", "]]").filter(|target| target.contains(char::is_alphabetic)) {
+    } else if let Some(target) =
+        between(text, "[[", "]]").filter(|target| !target.starts_with(' ') && target.contains(char::is_alphabetic))
+    {
         let help = "write [words](file.md), or put it in backticks";
         location.advise(format!("the wiki link `[[{target}]]` is shown as text"), help);
     } else if between(text, "{%", "%}").or_else(|| between(text, "{:", "}")).is_some() {
@@ -64,18 +78,4 @@ fn report_in_prose(Snippet { text, location }: Snippet<'_>) {
 
 fn between<'t>(text: &'t str, open: &str, close: &str) -> Option<&'t str> {
     Some(text.split_once(open)?.1.split_once(close)?.0)
-}
-
-/// Parses the text again. In the main pass, the parser would take `$HOST:$PORT` for a formula and drop its dollar signs.
-fn report_formulas(source: Snippet<'_>) {
-    if !source.text.contains('$') {
-        return;
-    }
-    for token in tokenize_with(source, Options::ENABLE_MATH) {
-        let touches_word = source.text[..token.range.start].ends_with(char::is_alphanumeric)
-            || source.text[token.range.end..].starts_with(|c: char| c.is_alphanumeric() || "{(".contains(c));
-        if matches!(token.event, Event::InlineMath(_) | Event::DisplayMath(_)) && !touches_word {
-            token.location.advise("this formula is shown as text", "put it in backticks, or use a picture");
-        }
-    }
 }

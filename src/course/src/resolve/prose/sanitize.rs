@@ -16,6 +16,7 @@ static SANITIZER: LazyLock<Builder<'static>> = LazyLock::new(|| {
         .generic_attributes(HashSet::from(["align", "dir", "lang", "title"]))
         .tag_attributes(HashMap::new())
         .add_tag_attributes("details", ["open"])
+        .add_tag_attributes("li", ["value"])
         .add_tag_attributes("ol", ["reversed", "start", "type"])
         .add_tag_attributes("td", ["colspan", "rowspan"])
         .add_tag_attributes("th", ["colspan", "rowspan", "scope"])
