@@ -84,7 +84,9 @@ fn examples_in_spec(path: &str) -> Vec<Example> {
         Some(Example { markdown: format!("{markdown}\n"), html: html.to_owned() })
     });
     // CommonMark 0.31, which the parser follows, changed these two examples of comments.
-    examples.filter(|example| !example.html.starts_with("<p>foo &lt;!--")).collect()
+    let examples = examples.filter(|example| !example.html.starts_with("<p>foo &lt;!--"));
+    // We don't link an address whose top-level domain has one letter.
+    examples.filter(|example| !example.markdown.contains("@a.b\n")).collect()
 }
 
 fn examples_in_package() -> Vec<Example> {

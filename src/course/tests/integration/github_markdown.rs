@@ -135,6 +135,7 @@ fn githubs_extensions_are_rendered() {
         ("<code>a=\"b\"</code> in a 19\" rack", "<code>a=\"b\"</code> in a 19\" rack"),
         ("if [[ -f x ]]", "if [[ -f x ]]"),
         ("## 1. Cause\n## 2. Fix", "<a href=\"#2-fix\">2. Fix</a>"),
+        ("At https://e.org/#?_g=(from:'now-1h'); then", "href=\"https://e.org/#?_g=(from:'now-1h')\""),
         ("go test ./... --force -- x", "go test ./... --force -- x"),
         ("$5 or $10 at $HOST:$PORT", "$5 or $10 at $HOST:$PORT"),
         ("## GET /users/{id}", "GET /users/&#123;id}</a>"),

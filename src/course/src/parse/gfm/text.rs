@@ -42,7 +42,7 @@ pub(crate) fn add_links_and_emoji(tokens: Vec<Token<'_>>) -> Vec<Token<'_>> {
             Event::Text(text)
                 if is_in_code && text.contains(CURLED_QUOTES) && !token.source().contains(CURLED_QUOTES) =>
             {
-                output.push(token.with_text(&text.replace(['‘', '’'], "'").replace(['“', '”'], "\"")));
+                output.push(token.with_text(&straighten_quotes(text)));
                 continue;
             }
             event => is_in_code = is_code_after(event, is_in_code),
@@ -72,11 +72,12 @@ struct BareLink<'t> {
 fn push_text<'a>(text: &str, links: &[BareLink<'_>], position: &Token<'a>, output: &mut Vec<Token<'a>>) {
     let mut offset = 0;
     for link in links {
-        let address = [link.prefix, link.label].concat().replace(['‘', '’'], "'");
+        let label = straighten_quotes(link.label);
+        let address = [link.prefix, &label].concat();
         output.extend([
             position.with_text(&replace_emoji(&text[offset..link.offset])),
             position.with_link(&address, ""),
-            position.with_text(link.label),
+            position.with_text(&label),
             position.with_event(Event::End(TagEnd::Link)),
         ]);
         offset = link.offset + link.label.len();
@@ -85,29 +86,63 @@ fn push_text<'a>(text: &str, links: &[BareLink<'_>], position: &Token<'a>, outpu
 }
 
 fn find_links(text: &str) -> Vec<BareLink<'_>> {
-    /// `linkify` knows only ASCII punctuation.
-    const BOUNDARIES: [char; 12] = [' ', '“', '”', '‘', '«', '»', '。', '，', '、', '：', '（', '）'];
-    let mut finder = LinkFinder::new();
+    // Chinese and Japanese put no space between a URL and the punctuation around it.
+    let is_boundary = |c: char| c.is_whitespace() || "<«»。，、：（）".contains(c);
     let mut links = Vec::new();
-    let mut offset = 0;
-    for piece in text.split_inclusive(BOUNDARIES) {
-        let word = piece.trim_end_matches(|c| BOUNDARIES.contains(&c) || "’.,;".contains(c));
-        finder.url_must_have_scheme(!word.contains("www."));
-        for link in finder.links(word) {
-            let label = link.as_str();
-            let prefix = match (link.kind(), label.split_once("://")) {
-                // A colon after it makes it a remote path, such as `git@example.org:team/repo`.
-                (LinkKind::Email, _) if word[link.end()..].trim_end_matches(':').starts_with(':') => continue,
-                (LinkKind::Email, _) => "mailto:",
-                _ if label.starts_with("www.") => "http://",
-                (_, Some((scheme, _))) if ["http", "https", "ftp"].contains(&scheme.to_lowercase().as_str()) => "",
-                _ => continue,
-            };
-            links.push(BareLink { offset: offset + link.start(), label, prefix });
-        }
-        offset += piece.len();
+    let mut end = 0;
+    for piece in text.split_inclusive(is_boundary) {
+        end += piece.len();
+        let word = piece.trim_start_matches(|c: char| !c.is_alphanumeric());
+        links.extend(find_link(
+            word.trim_end_matches(|c| is_boundary(c) || is_closing_punctuation(c)),
+            end - word.len(),
+        ));
     }
     links
+}
+
+fn find_link(word: &str, offset: usize) -> Option<BareLink<'_>> {
+    let link = LinkFinder::new().url_must_have_scheme(!word.contains("www.")).links(word).next()?;
+    let offset = offset + link.start();
+    if *link.kind() == LinkKind::Email {
+        // A colon after it makes it a remote path, such as `git@example.org:team/repo`.
+        return (!word[link.end()..].starts_with(':')).then_some(BareLink {
+            offset,
+            label: link.as_str(),
+            prefix: "mailto:",
+        });
+    }
+    let label = trim_url(&word[link.start()..]);
+    if label.starts_with("www.") {
+        return Some(BareLink { offset, label, prefix: "http://" });
+    }
+    let scheme = label.split_once("://")?.0.to_lowercase();
+    ["http", "https", "ftp"].contains(&scheme.as_str()).then_some(BareLink { offset, label, prefix: "" })
+}
+
+/// Finds a URL's end by GitHub's rules. `linkify` would stop at the quotes and brackets in a dashboard's address.
+fn trim_url(mut url: &str) -> &str {
+    let mut unopened_count = url.matches([')', ']']).count().saturating_sub(url.matches(['(', '[']).count());
+    loop {
+        url = url.trim_end_matches(is_closing_punctuation);
+        if let Some(rest) = url.strip_suffix(';') {
+            // Anything that looks like an entity goes too.
+            url = rest.trim_end_matches(char::is_alphanumeric).strip_suffix('&').unwrap_or(rest);
+        } else if let Some(rest) = url.strip_suffix([')', ']']).filter(|_| unopened_count > 0) {
+            url = rest;
+            unopened_count -= 1;
+        } else {
+            return url;
+        }
+    }
+}
+
+fn is_closing_punctuation(c: char) -> bool {
+    "?!.,:*_~>'\"".contains(c) || CURLED_QUOTES.contains(&c)
+}
+
+fn straighten_quotes(text: &str) -> String {
+    text.replace(['‘', '’'], "'").replace(['“', '”'], "\"")
 }
 
 /// Replaces codes such as `:warning:`, but not within a word such as `a:b:c`.
