@@ -9,6 +9,7 @@ use sim::{Span, Time};
 
 use super::figures::Figures;
 use crate::parse::arithmetic;
+use crate::parse::document::Body;
 use crate::problem::{Location, ProblemKind};
 use crate::snippet::Snippet;
 
@@ -27,22 +28,34 @@ struct Measurement {
 pub(crate) struct ValueResolver<'a> {
     /// The lines of the page's Markdown that contain `{{`. Values are filled in after rendering, which loses their lines.
     source_lines: Vec<Snippet<'a>>,
+    allows_arithmetic: bool,
     figures: &'a Figures,
     cache: &'a mut ValueCache,
 }
 
 impl<'a> ValueResolver<'a> {
-    pub(super) fn new(source: Snippet<'a>, figures: &'a Figures, cache: &'a mut ValueCache) -> Self {
-        Self { source_lines: source.lines().filter(|line| line.text.contains("{{")).collect(), figures, cache }
+    pub(super) fn new(body: &Body<'a>, figures: &'a Figures, cache: &'a mut ValueCache) -> Self {
+        Self {
+            source_lines: body.source.lines().filter(|line| line.text.contains("{{")).collect(),
+            allows_arithmetic: body.is_written_for_cutset,
+            figures,
+            cache,
+        }
     }
 
     /// Replaces the values in text that was rendered from the Markdown at `start`.
     pub(super) fn fill(&mut self, text: &str, start: Location<'_>) -> String {
+        // Each search for a line resumes at the previous one, which keeps a long table linear.
+        let mut location = start;
         let mut filled = String::new();
         let mut rest = text;
         while let Some((before, inside)) = rest.split_once("{{") {
             if !self.is_value(inside) {
-                self.report_template_tag(inside, start);
+                let tag = inside.split(['{', '}']).next().unwrap_or_default();
+                let name =
+                    tag.split_whitespace().find(|word| word.chars().all(|c| c.is_alphanumeric() || "._#".contains(c)));
+                location.line = self.find_line(location, |line| line.contains(name.unwrap_or_default()));
+                report_template_tag(tag, location);
                 filled.extend([before, "{{"]);
                 rest = inside;
                 continue;
@@ -52,9 +65,9 @@ impl<'a> ValueResolver<'a> {
                 start.with_line(line).error("a value is not closed", "end it with }}, or write \\{{ for two braces");
                 break;
             };
-            let line = self.find_line(start, |line| line.contains(expression));
+            location.line = self.find_line(location, |line| line.contains(expression));
             filled.push_str(before);
-            filled.extend(self.evaluate(Snippet::new(expression, start.with_line(line))));
+            filled.extend(self.evaluate(Snippet::new(expression, location)));
             rest = after;
         }
         filled + rest
@@ -66,15 +79,7 @@ impl<'a> ValueResolver<'a> {
         let mut words = expression.split_whitespace();
         let names_lab = words.next().is_some_and(|id| self.figures.labs.iter().any(|block| block.lab.id == id));
         let names_time = words.next().is_some_and(|time| time.ends_with('s') && time.parse::<Span>().is_ok());
-        names_lab || names_time || is_arithmetic(expression)
-    }
-
-    fn report_template_tag(&self, text: &str, start: Location<'_>) {
-        // The parser has already reported an include.
-        if !text.starts_with("#include") {
-            let help = "put it in backticks, or write \\{{; a computed value looks like {{two-leaders 4s leaders}}";
-            start.with_line(self.find_line(start, |_| true)).advise("this template tag is shown as text", help);
-        }
+        names_lab || names_time || (self.allows_arithmetic && is_arithmetic(expression))
     }
 
     /// Finds the first matching line from `start` on. The search wraps around, because a footnote can be anywhere.
@@ -108,6 +113,14 @@ impl<'a> ValueResolver<'a> {
         let measurement = Measurement { scenario: scenario.clone(), formatted: formatted.clone() };
         self.cache.0.insert(expression.text.to_owned(), measurement);
         Some(formatted)
+    }
+}
+
+fn report_template_tag(tag: &str, location: Location<'_>) {
+    // The parser has already reported an include.
+    if !tag.starts_with("#include") {
+        let help = "put it in backticks, or write \\{{; a computed value looks like {{two-leaders 4s leaders}}";
+        location.advise("this template tag is shown as text", help);
     }
 }
 
