@@ -43,7 +43,7 @@ pub(super) fn draw(course: &Course, lesson: &Lesson, lab: &Lab, css: &str) -> Re
     Ok(Card { svg: to_svg(&content, css), alt: format!("{}. {description}", lab.title) })
 }
 
-/// Draws the preview of a lesson that has no lab.
+/// Draws the preview of a lesson without a picture.
 pub(super) fn draw_title(course: &Course, lesson: &Lesson, css: &str) -> Card {
     title_card(&eyebrow(course, lesson), &lesson.meta.title, &course.title, css)
 }

@@ -11,7 +11,7 @@ mod svg_css;
 use std::collections::BTreeMap;
 use std::path::Path;
 
-use course::{Course, LabBlock, Lesson};
+use course::{Course, LabBlock, Lesson, Origin};
 use labs::Size;
 
 use crate::assets::PreviewImage;
@@ -36,7 +36,7 @@ pub(crate) fn write_all(course: &Course, options: &Options<'_>) -> Result<BTreeM
     let mut loaded_fonts = None;
     let mut images = BTreeMap::new();
     for lesson in course.lessons() {
-        let card = match main_lab(lesson) {
+        let card = match pictured_lab(course, lesson) {
             Some(block) => card::draw(course, lesson, &block.lab, &css)?,
             None => card::draw_title(course, lesson, &css),
         };
@@ -71,7 +71,12 @@ pub(crate) fn write_all(course: &Course, options: &Options<'_>) -> Result<BTreeM
 }
 
 /// Returns the lesson's first full-size lab, or else its first lab.
-fn main_lab(lesson: &Lesson) -> Option<&LabBlock> {
+///
+/// A card can only draw the plain stage, which a host's long names and tiers don't fit, so their labs are left out.
+pub(crate) fn pictured_lab<'a>(course: &Course, lesson: &'a Lesson) -> Option<&'a LabBlock> {
+    if !course.is_cutset() && lesson.page.origin != Origin::Stock {
+        return None;
+    }
     let full_size = lesson.page.labs().find(|block| block.lab.size == Size::Full);
     full_size.or_else(|| lesson.page.labs().next())
 }

@@ -37,6 +37,7 @@ pub(super) fn stage_styles(style_folder: &Path) -> Result<String, Error> {
         add_rule(hue.selector, &hue.declarations.replace("--tc:", "color:"));
     }
     for Rule { selector, declarations } in parse_rules(&stage_css) {
+        let selector = &expand_is(selector);
         if selector.contains([':', '[']) {
             continue;
         }
@@ -58,6 +59,15 @@ pub(super) fn stage_styles(style_folder: &Path) -> Result<String, Error> {
         }
     }
     Ok(output)
+}
+
+/// Turns `:is(a, b) c` into `a c,b c`.
+fn expand_is(selector: &str) -> String {
+    let Some((before, rest)) = selector.split_once(":is(") else { return selector.to_owned() };
+    let Some((choices, after)) = split_at_closing(rest, '(', ')') else { return selector.to_owned() };
+    let expanded: Vec<_> =
+        choices.split(',').map(|choice| expand_is(&[before, choice.trim(), after].concat())).collect();
+    expanded.join(",")
 }
 
 /// Matches `.is-plain`, `.t1`, `.t2` and so on.
@@ -125,6 +135,13 @@ fn split_at_closing(text: &str, open: char, close: char) -> Option<(&str, &str)>
 mod tests {
     use super::*;
     use crate::util::files;
+
+    #[test]
+    fn the_arcs_of_a_busy_server_are_not_filled() {
+        let css = stage_styles(&Path::new(env!("CARGO_MANIFEST_DIR")).join("../../style")).unwrap();
+        assert!(css.contains(".work path,.queue path{fill:none;"), "{css}");
+        assert_eq!(expand_is(":is(a, b) c:is(.d,.e)"), "a c.d,a c.e,b c.d,b c.e");
+    }
 
     #[test]
     fn variables_are_resolved_and_conditional_rules_are_dropped() {

@@ -152,3 +152,10 @@ fn a_document_has_a_sidebar_and_its_full_width_after_a_late_lab() {
     assert_page(&site(ALONE, &text)[OURS], &present, &[]);
     assert_page(&site(ALONE, &format!("## A\n{LAB}## B\n## C\n"))[OURS], &[], &["is-document", "sidebar"]);
 }
+
+#[test]
+fn only_a_stock_lessons_link_preview_has_a_lab() {
+    let course = read(MIXED, LAB).unwrap();
+    let has_lab = |id| crate::link_previews::pictured_lab(&course, course.lesson(id).unwrap()).is_some();
+    assert_eq!(["there-is-no-now", "ours"].map(has_lab), [true, false]);
+}
