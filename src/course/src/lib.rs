@@ -21,7 +21,7 @@ pub mod transcript;
 mod types;
 
 pub use cache::ReadCache;
-pub use checks::teaching::teaching_warnings;
+pub use checks::teaching::{teaching_warnings, unchecked_answers};
 pub use load::{SourceFiles, Stock, markdown_files, text_file};
 pub use problem::{Problem, ProblemKind};
 pub use types::*;

@@ -37,6 +37,7 @@ pub(super) fn run(options: &Options) -> Result<(), CliError> {
     match options.seeds {
         Some(seeds) => {
             warnings::report(&select_problems(course.warnings.clone(), &pages, options), options.strict)?;
+            print_unchecked_answers(&pages);
             verify_with_other_seeds(pages, seeds)
         }
         None => verify(&course, &pages, options),
@@ -78,11 +79,21 @@ fn verify(course: &Course, pages: &[&Page], options: &Options) -> Result<(), Cli
         return Err(CliError::from_problems(&problems));
     }
     print_warnings_and_advice(course, &problems, options);
+    // The advice includes them.
+    if !options.advice {
+        print_unchecked_answers(pages);
+    }
     output::println(totals);
     if !report.failures.is_empty() {
         return Err(CliError("use `cutset run FILE#LAB` to see what happens, then fix the lab or the claim".into()));
     }
     Ok(())
+}
+
+fn print_unchecked_answers(pages: &[&Page]) {
+    for problem in pages.iter().copied().flat_map(course::unchecked_answers) {
+        output::println(format_args!("not checked: {problem}"));
+    }
 }
 
 fn print_warnings_and_advice(course: &Course, problems: &[course::Problem], options: &Options) {

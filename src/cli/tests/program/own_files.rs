@@ -109,3 +109,16 @@ fn strict_fails_on_a_warning() {
     folder.run(&["claims", "--strict", "--seeds", "0..1"], 1, warning);
     folder.run(&["prerender", "--strict", "--content", "."], 1, "Stopped at 1 warning");
 }
+
+#[test]
+fn claims_names_the_questions_that_no_claim_checks() {
+    let folder = Folder::with(&[]);
+    folder.run(&["new"], 0, "Started");
+    folder.run(&["claims"], 0, "to list them\n3 claims replayed");
+    let lesson = folder.read("lessons/our-database.md");
+    let (before, claim) = lesson.split_once("[[claim]]").unwrap();
+    folder.write("lessons/our-database.md", &[before, &claim[claim.find("```").unwrap()..]].concat());
+    for expected in ["not checked: ", "the answer to `after-failover`", "\n2 claims replayed, 0 false\n"] {
+        folder.run(&["claims"], 0, expected);
+    }
+}

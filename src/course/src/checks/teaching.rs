@@ -27,6 +27,15 @@ pub fn teaching_warnings(course: &Course) -> Vec<Problem> {
     warnings
 }
 
+/// Returns the advice about each question of a page whose answer no claim checks.
+pub fn unchecked_answers(page: &Page) -> Vec<Problem> {
+    let diagnostics = Diagnostics::default();
+    for prediction in page.predictions() {
+        check_answer_is_backed(prediction, page, diagnostics.at(&page.file, prediction.line));
+    }
+    diagnostics.take_warnings()
+}
+
 fn check_lesson(lesson: &Lesson, course: &Course, file: Location<'_>) {
     let page = &lesson.page;
     for prediction in page.predictions() {
