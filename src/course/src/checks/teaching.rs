@@ -48,7 +48,7 @@ fn check_lesson(lesson: &Lesson, course: &Course, file: Location<'_>) {
     check_front_matter(&lesson.meta, file);
     check_incident(lesson, file);
     check_contents(page, file);
-    check_minutes(lesson, file);
+    check_minutes(lesson, course, file);
     check_prerequisites_are_written(lesson, course, file);
     check_introduced_terms(lesson, course, file);
     for block in page.labs() {
@@ -123,7 +123,7 @@ fn check_contents(page: &Page, file: Location<'_>) {
 }
 
 /// Readers and hosts plan by a lesson's minutes, so they may exceed the estimate by a quarter, but never fall below it.
-fn check_minutes(lesson: &Lesson, file: Location<'_>) {
+fn check_minutes(lesson: &Lesson, course: &Course, file: Location<'_>) {
     let minutes = lesson.meta.minutes;
     let estimate = lesson.page.estimated_minutes();
     let upper_bound = estimate + estimate.div_ceil(4);
@@ -141,7 +141,8 @@ fn check_minutes(lesson: &Lesson, file: Location<'_>) {
         );
     }
     let notes_minutes = lesson.page.minutes_in_speaker_notes();
-    if notes_minutes > 0 && notes_minutes != minutes {
+    let is_rest_estimated = !course.is_cutset() && minutes == lesson.page.default_minutes();
+    if notes_minutes > 0 && notes_minutes != minutes && !is_rest_estimated {
         file.advise(
             format!("the speaker notes take {notes_minutes} minutes, the lesson {minutes}"),
             "make them add up to the lesson's minutes",

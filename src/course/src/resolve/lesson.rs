@@ -88,21 +88,13 @@ fn resolve_front_matter(
         number: listed.number,
         title: listed.title.clone().unwrap_or(title),
         deck: page_deck(document),
-        minutes: spec.minutes.map_or_else(|| default_minutes(page), u32::from),
+        minutes: spec.minutes.map_or_else(|| page.default_minutes(), u32::from),
         goals: spec.goals.iter().map(&mut render).collect(),
         misconception: spec.misconception.as_ref().map(&mut render),
         builds_on: spec.builds_on.iter().map(|id| id.get_ref().clone()).collect(),
         incident: spec.incident.as_ref().map(|incident| resolve_incident(incident, *toml)),
         takeaways: spec.takeaways.iter().map(&mut render).collect(),
         sources: spec.sources.iter().map(|source| resolve_source(source, *toml)).collect(),
-    }
-}
-
-/// Prefers the speaker notes to an estimate, because the presenter's timer follows them.
-fn default_minutes(page: &Page) -> u32 {
-    match page.minutes_in_speaker_notes() {
-        0 => u32::try_from(page.estimated_minutes().max(1)).unwrap_or(u32::MAX),
-        planned => planned,
     }
 }
 

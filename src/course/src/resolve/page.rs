@@ -26,6 +26,7 @@ pub(crate) fn resolve<'a>(body: &'a Body<'a>, linker: &mut Linker<'a>, cache: &m
             ..Page::default()
         },
         pending_html: render_properties(&body.properties),
+        section_starts: vec![(0, 0)],
     };
     for node in &body.nodes {
         match node {
@@ -35,6 +36,7 @@ pub(crate) fn resolve<'a>(body: &'a Body<'a>, linker: &mut Linker<'a>, cache: &m
     }
     builder.flush_html();
     builder.footnotes.report_unused();
+    builder.page.minutes_without_notes = builder.page.estimate_sections_without_notes(&builder.section_starts);
     builder.page
 }
 
@@ -44,6 +46,8 @@ struct PageBuilder<'r, 'a> {
     page: Page,
     /// Consecutive prose, which becomes a single [`Block::Html`].
     pending_html: String,
+    /// The number of blocks and of words before each section, up to the optional exercises.
+    section_starts: Vec<(usize, usize)>,
 }
 
 impl PageBuilder<'_, '_> {
@@ -53,11 +57,19 @@ impl PageBuilder<'_, '_> {
             self.page.practice =
                 Some(Practice { first_block: self.page.body.len(), words_before: self.page.word_count });
         }
+        let start = (self.page.body.len(), self.page.word_count);
+        let section_count = self.page.sections.len();
         self.page.word_count += count_words(tokens);
         let main_text =
             MainText { figures: self.context.figures, footnotes: &mut self.footnotes, page: &mut self.page };
         let html = Renderer { linker: self.context.linker, main_text: Some(main_text) }.render_element(tokens);
         self.pending_html += &self.context.values.fill(&html, tokens[0].location);
+
+        let starts_section = self.page.sections.len() > section_count && self.page.practice.is_none();
+        // An introduction without notes of its own is timed with the first section.
+        if starts_section && (section_count > 0 || self.page.notes().next().is_some()) {
+            self.section_starts.push(start);
+        }
     }
 
     fn add_fenced(&mut self, block: &FencedBlock<'_>) {

@@ -19,6 +19,8 @@ pub struct Page {
     pub terms: Vec<String>,
     /// Counts prose, footnotes and `real` blocks.
     pub word_count: usize,
+    /// The estimate for the sections that have no speaker notes, without the optional exercises.
+    pub minutes_without_notes: usize,
     pub unsourced_numbers: Vec<UnsourcedNumber>,
     /// The number of systems in `real` blocks.
     pub real_system_count: usize,
@@ -87,8 +89,30 @@ impl Page {
         self.practice.map_or(self.word_count, |practice| practice.words_before)
     }
 
+    /// Prefers the speaker notes to an estimate where there are any, because the presenter's timer follows them.
+    pub(crate) fn default_minutes(&self) -> u32 {
+        let planned = self.minutes_in_speaker_notes();
+        let estimated = if planned == 0 { self.estimated_minutes().max(1) } else { self.minutes_without_notes };
+        planned.saturating_add(u32::try_from(estimated).unwrap_or(u32::MAX))
+    }
+
     pub(crate) fn minutes_in_speaker_notes(&self) -> u32 {
         self.notes().map(|notes| notes.minutes).fold(0, u32::saturating_add)
+    }
+
+    /// Computes [`Self::minutes_without_notes`] from the number of blocks and of words before each section.
+    pub(crate) fn estimate_sections_without_notes(&self, starts: &[(usize, usize)]) -> usize {
+        let last_block = self.practice.map_or(self.body.len(), |practice| practice.first_block);
+        let ends = starts.iter().copied().skip(1).chain([(last_block, self.words_before_practice())]);
+        let (mut word_count, mut activity_minutes) = (0, 0);
+        for (&(start_block, start_word), (end_block, end_word)) in starts.iter().zip(ends) {
+            let blocks = &self.body[start_block..end_block];
+            if !blocks.iter().any(|block| matches!(block, Block::Notes(_))) {
+                word_count += end_word - start_word;
+                activity_minutes += blocks.iter().map(Block::activity_minutes).sum::<usize>();
+            }
+        }
+        word_count.div_ceil(WORDS_PER_MINUTE) + activity_minutes
     }
 }
 

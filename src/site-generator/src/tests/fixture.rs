@@ -83,6 +83,7 @@ pub(super) fn course() -> Course {
                 terms: Vec::new(),
                 unsourced_numbers: Vec::new(),
                 word_count: 3,
+                minutes_without_notes: 0,
             },
         }),
     };

@@ -19,10 +19,14 @@ const LAB: &str = "```lab\nid = 'shop'\ntitle = 'Laden'\ncaption = 'C'\nprotocol
     nodes = ['A', 'B', 'M']\npoint = 'SECRET'\n```\n";
 
 fn read(manifest: &str, text: &str) -> Result<Course, String> {
+    read_file(manifest, &format!("+++\ntitle = 'Ausfall'\nminutes = 10\n+++\n{text}"))
+}
+
+fn read_file(manifest: &str, lesson: &str) -> Result<Course, String> {
     let folder = tempfile::tempdir().unwrap();
     let write = |path, text: String| files::write(&folder.path().join(path), text.as_bytes()).unwrap();
     write("course.toml", format!("title = 'Kurs'\n{manifest}"));
-    write("lessons/ours.md", format!("+++\ntitle = 'Ausfall'\nminutes = 10\n+++\n{text}"));
+    write("lessons/ours.md", lesson.to_owned());
     let stock = Stock::read(&Path::new(env!("CARGO_MANIFEST_DIR")).join("../../content"));
     Course::read_cached(folder.path(), &stock, &mut ReadCache::default()).map_err(|problems| problems[0].to_string())
 }
@@ -158,4 +162,18 @@ fn only_a_stock_lessons_link_preview_has_a_lab() {
     let course = read(MIXED, LAB).unwrap();
     let has_lab = |id| crate::link_previews::pictured_lab(&course, course.lesson(id).unwrap()).is_some();
     assert_eq!(["there-is-no-now", "ours"].map(has_lab), [true, false]);
+}
+
+#[test]
+fn sections_without_notes_count_with_their_reading_time() {
+    let notes = "```notes\nminutes = 5\nask = 'Why?'\n```\n";
+    let two_minutes = "word ".repeat(290);
+    for (text, minutes) in [
+        (format!("Intro.\n## A\n{two_minutes}\n{notes}"), 5),
+        (format!("{notes}## A\n{two_minutes}"), 7),
+        (format!("## A\n{two_minutes}\n## B\n{notes}## C\n{two_minutes}\n{LAB}"), 13),
+        (format!("## A\n{notes}## More {{#practice}}\n{two_minutes}"), 5),
+    ] {
+        assert_eq!(read_file(ALONE, &text).unwrap().lesson("ours").unwrap().meta.minutes, minutes, "{text}");
+    }
 }
