@@ -82,6 +82,7 @@ fn copy_lists_the_lesson_and_never_overwrites() {
     folder.run(&["copy", "quorums", "ours"], 0, "Added");
     assert!(folder.read("ours/course.toml").contains("  \"our-database\",\n  \"quorums\",\n"));
     assert!(folder.read("ours/lessons/quorums.md").contains("title = \"Quorums\""));
+    assert!(folder.read("ours/lessons/quorums.md").starts_with("+++\nadapted_from_cutset = \"quorums\""));
 
     folder.write("ours/lessons/quorums.md", TEXT);
     folder.run(&["copy", "quorums", "ours"], 1, "already exists");

@@ -13,7 +13,7 @@ use crate::parse::numbers;
 use crate::parse::spec::front_matter::{IncidentSpec, LessonSpec, SourceSpec};
 use crate::parse::toml_text::Parsed;
 use crate::snippet::Snippet;
-use crate::types::{Incident, LabBlock, Meta, Page, Source};
+use crate::types::{Incident, LabBlock, Meta, Origin, Page, Source};
 
 pub(crate) struct ResolvedLesson {
     /// `None` if the front matter couldn't be parsed.
@@ -36,6 +36,9 @@ pub(crate) fn resolve(
 
     let mut meta = None;
     if let Some(front_matter) = &document.front_matter {
+        if front_matter.spec.adapted_from_cutset.is_some() {
+            page.origin = Origin::Adapted;
+        }
         page.unsourced_numbers = numbers::find_unsourced(front_matter.toml.text, body);
         meta = Some(resolve_front_matter(document, front_matter, listed, &page, &mut linker));
     }

@@ -177,3 +177,9 @@ fn sections_without_notes_count_with_their_reading_time() {
         assert_eq!(read_file(ALONE, &text).unwrap().lesson("ours").unwrap().meta.minutes, minutes, "{text}");
     }
 }
+
+#[test]
+fn a_renamed_copy_keeps_its_credit() {
+    let course = read_file(ALONE, "+++\nadapted_from_cutset = 'quorums'\n+++\nText.").unwrap();
+    assert_page(&render(&course)[OURS], &["adapted from Cutset", "CC BY 4.0"], &[]);
+}

@@ -50,7 +50,8 @@ fn copy(stock: &Stock, id: &str, dir: &Path) -> Result<(), CliError> {
     if let Some(existing) = [&file, &file_in(LESSONS_FOLDER)].into_iter().find(|file| file.exists()) {
         return Err(CliError(format!("{} already exists; move it away to get a fresh copy", existing.display())));
     }
-    create_new(&file, source)?;
+    let opening = format!("+++\nadapted_from_cutset = \"{id}\"  # shows the credit that CC BY 4.0 requires");
+    create_new(&file, &source.replacen("+++", &opening, 1))?;
 
     output::println(format_args!("Copied the lesson to {}", file.display()));
     let manifest_name = manifest_path.display();
@@ -61,7 +62,7 @@ fn copy(stock: &Stock, id: &str, dir: &Path) -> Result<(), CliError> {
     } else {
         output::println(format_args!("To show it, add \"{id}\" to `lessons` in {manifest_name}"));
     }
-    output::println("Keep that id, because the lesson's credit (CC BY 4.0), its symptoms and links to it depend on it");
+    output::println("If you rename it, it keeps its credit (CC BY 4.0), but loses its symptoms and the links to it");
     Ok(())
 }
 

@@ -23,6 +23,8 @@ pub(crate) struct LessonSpec {
     pub(crate) title: Option<Spanned<String>>,
     #[serde(default)]
     pub(crate) deck: String,
+    /// The id of the stock lesson that this is a copy of.
+    pub(crate) adapted_from_cutset: Option<String>,
     pub(crate) minutes: Option<u16>,
     #[serde(default)]
     pub(crate) goals: Vec<Spanned<String>>,
