@@ -55,6 +55,10 @@ impl PublishedFile {
         Self { path: format!("{FOLDER_PREFIX}{digits}/{name}"), content, dimensions }
     }
 
+    pub fn is_svg(&self) -> bool {
+        self.path.rsplit_once('.').is_some_and(|(_, extension)| extension.eq_ignore_ascii_case("svg"))
+    }
+
     /// Returns the URL, relative to the site's root.
     pub fn url(&self) -> String {
         Self::url_for(&self.path)

@@ -33,19 +33,24 @@ pub fn copy_shared_assets(stock_site: &Path, out: &Path) -> Result<(), Error> {
     Ok(())
 }
 
-/// Replaces the stock course's name in the web app manifest.
-pub(crate) fn set_web_app_name(out: &Path, course: &Course) -> Result<(), Error> {
-    const FILE: &str = "manifest.webmanifest";
-    let path = out.join(FILE);
+/// Replaces the stock course's name in its web app manifest, and its icons if the course has a logo.
+pub(crate) fn rebrand_manifest(stock_manifest: &str, course: &Course) -> Result<String, Error> {
     let mut manifest: serde_json::Value =
-        serde_json::from_str(&files::read_text(&path)?).map_err(|error| Error::Asset(format!("{FILE}: {error}")))?;
+        serde_json::from_str(stock_manifest).map_err(|error| Error::Asset(format!("the web app manifest: {error}")))?;
     manifest["name"] = course.title.as_str().into();
     manifest["short_name"] = course.title.as_str().into();
     if let Some(language) = &course.authorship.language {
         manifest["lang"] = language.tag.as_str().into();
         manifest["dir"] = language.direction().into();
     }
-    files::write(&path, manifest.to_string().as_bytes())
+    if let Some(logo) = &course.files.logo {
+        let sizes = match logo.dimensions {
+            Some(size) if !logo.is_svg() => format!("{}x{}", size.width, size.height),
+            _ => "any".to_owned(),
+        };
+        manifest["icons"] = serde_json::json!([{ "src": logo.url(), "sizes": sizes }]);
+    }
+    Ok(manifest.to_string())
 }
 
 #[cfg(test)]

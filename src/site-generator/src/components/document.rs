@@ -93,7 +93,6 @@ pub(crate) fn render(context: &Context, page: &PageMeta, body: &Markup) -> Strin
                 @if context.path == paths::NOT_FOUND { meta name="base" content=(url.base_path()); }
                 (link_preview_tags(context, page))
                 (branding::favicons(context))
-                link rel="apple-touch-icon" href=(links.to("icons/icon-180.png"));
                 link rel="manifest" href=(links.to("manifest.webmanifest"));
                 @if needs_wasm {
                     (wasm_meta_tags(context, &page.chunks))

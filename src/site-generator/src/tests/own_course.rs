@@ -183,3 +183,18 @@ fn a_renamed_copy_keeps_its_credit() {
     let course = read_file(ALONE, "+++\nadapted_from_cutset = 'quorums'\n+++\nText.").unwrap();
     assert_page(&render(&course)[OURS], &["adapted from Cutset", "CC BY 4.0"], &[]);
 }
+
+#[test]
+fn a_logo_replaces_all_our_icons() {
+    let mut course = read(ALONE, "").unwrap();
+    let logo = course::PublishedFile::new("a.png", Vec::new(), Some(course::Dimensions { width: 512, height: 512 }));
+    let url = logo.url();
+    course.files.logo = Some(logo.into());
+    let stock_manifest = include_str!("../../../../public/manifest.webmanifest");
+    let manifest = crate::assets::stock::rebrand_manifest(stock_manifest, &course).unwrap();
+    assert_page(&manifest, &[&url, "512x512"], &["icons/", "favicon", "Cutset"]);
+    let site_url = "https://example.org/".parse().unwrap();
+    for page in pages::render_all(&course, &assets(), &site_url, &RenderCache::default()).unwrap() {
+        assert_page(&page.content, &[], &["icons/icon-", "favicon.svg"]);
+    }
+}

@@ -37,6 +37,8 @@ pub struct SiteWriter {
     verifier: Verifier,
     /// A stock site's assets are loaded only once, because we overwrite the home page that names them.
     stock_assets: Option<Assets>,
+    /// The web app manifest before the first write replaced it.
+    stock_manifest: Option<String>,
     author_files: AuthorFiles,
     page_files: FileSet,
     oembed_files: FileSet,
@@ -69,6 +71,7 @@ impl SiteWriter {
             disk_cache: DiskCache::new(config.build_inputs.cache_folder.as_deref()),
             verifier: Verifier::default(),
             stock_assets: None,
+            stock_manifest: None,
             author_files: AuthorFiles::default(),
             page_files: FileSet::default(),
             oembed_files: FileSet::default(),
@@ -105,7 +108,12 @@ impl SiteWriter {
         }
         files::write(&out.join("robots.txt"), sitemap::robots_txt(url).as_bytes())?;
         if *asset_source == AssetSource::StockSite {
-            stock::set_web_app_name(out, course)?;
+            let path = out.join("manifest.webmanifest");
+            let original = match &self.stock_manifest {
+                Some(text) => text,
+                None => self.stock_manifest.insert(files::read_text(&path)?),
+            };
+            files::write(&path, stock::rebrand_manifest(original, course)?.as_bytes())?;
         }
         self.author_files.remove_stale(out)?;
         Ok(WrittenPages { pages, changed_count })
