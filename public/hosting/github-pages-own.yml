@@ -53,6 +53,7 @@ jobs:
         env:
           SITE_URL: ${{ steps.pages.outputs.base_url }}
         # Add --strict to the build if a warning, such as a broken link, should stop it.
+        # Add --no-speaker-notes to it if visitors shouldn't be able to read your speaker notes.
         run: |
           "$RUNNER_TEMP/cutset" claims "$COURSE"
           "$RUNNER_TEMP/cutset" build "$COURSE" --out "$RUNNER_TEMP/site" --url "$SITE_URL" --no-compress

@@ -145,6 +145,7 @@ fn speaker_notes_can_be_left_out_and_still_time_the_lesson() {
     for html in site.values() {
         assert_page(html, &[], &["SECRET", "id=\"notes\""]);
     }
+    assert_page(&site["workshops/index.html"], &[], &["your notes", "Your notes", "The first minutes"]);
     let plan = ["\"a\" data-minutes=\"3\"", "\"b\" data-minutes=\"4\"", "\"c\" data-minutes=\"3\""];
     assert_page(&site["presenter/index.html"], &plan, &[]);
 }
