@@ -123,3 +123,12 @@ fn claims_names_the_questions_that_no_claim_checks() {
         folder.run(&["claims"], 0, expected);
     }
 }
+
+#[test]
+fn new_leaves_templates_out_and_mentions_the_branding_keys() {
+    let folder = Folder::with(&["docs/TEMPLATE.md", "0000-template.md", "template-engine-outage.md"]);
+    folder.run(&["new"], 0, "lists:\n  template-engine-outage.md\nIt has 2 more");
+    for key in ["logo", "stylesheet", "authors", "licence"] {
+        assert!(folder.read("course.toml").contains(&format!("# {key} = ")), "{key}");
+    }
+}

@@ -85,7 +85,7 @@ fn to_id(name: &str) -> String {
 }
 
 /// Returns the path with forward slashes and no dot segments, or `None` if it is absolute or leaves the folder.
-fn normalize(entry: &str) -> Option<String> {
+pub(super) fn normalize(entry: &str) -> Option<String> {
     let path = entry.replace('\\', "/");
     let has_drive_letter = path.get(1..3) == Some(":/");
     if path.starts_with('/') || has_drive_letter {

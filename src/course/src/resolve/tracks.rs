@@ -5,6 +5,7 @@ use std::collections::BTreeMap;
 use toml::Spanned;
 
 use super::index::CourseIndex;
+use super::lesson_paths;
 use super::plain_text::plain_text;
 use crate::parse::spec::course::TrackSpec;
 use crate::problem::{ProblemKind, suggest};
@@ -17,7 +18,7 @@ pub(super) const DEFAULT_TITLE: &str = "The whole course";
 pub(crate) fn resolve(specs: &[TrackSpec], toml: Snippet<'_>, lessons: &[&Lesson], index: &CourseIndex) -> Vec<Track> {
     specs
         .iter()
-        .map(|spec| resolve_track(spec, toml, lessons, index))
+        .map(|spec| resolve_track(&replace_paths(spec, index), toml, lessons, index))
         .filter(|track| !index.is_remix || !track.lessons.is_empty())
         .collect()
 }
@@ -30,6 +31,27 @@ pub(super) fn default_track(lessons: &[&Lesson]) -> Track {
         arrival_minutes: 0,
         breaks: BTreeMap::new(),
     }
+}
+
+/// Replaces each path of a lesson's file with the lesson's id.
+fn replace_paths(spec: &TrackSpec, index: &CourseIndex) -> TrackSpec {
+    let find_id = |entry: &str| {
+        let path = lesson_paths::normalize(entry)?;
+        index.lesson_files.iter().find(|(_, file)| **file == path).map(|(id, _)| id.clone())
+    };
+    let to_id = |entry: &str| find_id(entry).unwrap_or_else(|| entry.to_owned());
+
+    let mut spec = spec.clone();
+    for entry in spec.lessons.iter_mut().chain(&mut spec.known).map(Spanned::get_mut) {
+        *entry = to_id(entry);
+    }
+    for reference in spec.without.iter_mut().map(Spanned::get_mut) {
+        if let Some((entry, anchor)) = reference.rsplit_once('#') {
+            *reference = format!("{}#{anchor}", to_id(entry));
+        }
+    }
+    spec.breaks = spec.breaks.into_iter().map(|(entry, minutes)| (to_id(&entry), minutes)).collect();
+    spec
 }
 
 fn resolve_track(spec: &TrackSpec, toml: Snippet<'_>, lessons: &[&Lesson], index: &CourseIndex) -> Track {

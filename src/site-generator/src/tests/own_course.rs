@@ -199,3 +199,15 @@ fn a_logo_replaces_all_our_icons() {
         assert_page(&page.content, &[], &["icons/icon-", "favicon.svg"]);
     }
 }
+
+#[test]
+fn a_track_takes_paths_wherever_it_takes_ids() {
+    let tracks = |name: &str| {
+        let track =
+            format!("lessons = ['{name}']\nknown = ['{name}']\nwithout = ['{name}#a']\nbreaks = {{ '{name}' = 5 }}");
+        let course = read(&format!("lessons = ['lessons/ours.md']\n[[track]]\ntitle = 'T'\n{track}"), "## A\n## B\n");
+        course.map(|course| course.workshops.unwrap().tracks)
+    };
+    assert_eq!(tracks("./lessons/ours.md").unwrap(), tracks("ours").unwrap());
+    assert_page(&tracks("lessons/typo.md").unwrap_err(), &["lessons/typo.md"], &[]);
+}

@@ -72,7 +72,7 @@ fn start_from_files(dir: &Path, mut files: Vec<String>) -> Result<(), CliError> 
     }
     if !left_out.is_empty() {
         output::println(format_args!(
-            "It has {} more in comments: files such as LICENSE.md, and any beyond the limit of {LESSONS_MAX}",
+            "It has {} more in comments: files such as LICENSE.md or TEMPLATE.md, and any beyond the limit of {LESSONS_MAX}",
             left_out.len()
         ));
     }
@@ -84,7 +84,10 @@ fn start_from_files(dir: &Path, mut files: Vec<String>) -> Result<(), CliError> 
 }
 
 fn is_boilerplate(file: &str) -> bool {
-    Path::new(file).file_stem().is_some_and(|stem| BOILERPLATE.iter().any(|name| stem == *name))
+    let stem = Path::new(file).file_stem().unwrap_or_default().to_string_lossy();
+    let is_template =
+        stem.rsplit(['-', '_', '.', ' ']).next().is_some_and(|word| word.eq_ignore_ascii_case("template"));
+    is_template || BOILERPLATE.contains(&&*stem)
 }
 
 /// Returns a sort key that keeps each folder together, with its README first, and puts `2-x` before `10-x`.

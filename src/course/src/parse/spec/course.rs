@@ -61,7 +61,7 @@ pub(crate) struct EntrySpec {
 }
 
 /// A `[[track]]` of `course.toml` or `workshops.md`.
-#[derive(Debug, Deserialize)]
+#[derive(Clone, Debug, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub(crate) struct TrackSpec {
     pub(crate) title: String,
