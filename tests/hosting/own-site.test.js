@@ -64,3 +64,14 @@ test('a document is laid out wide, found in any language, and published without 
   await search('clocks', 'a:not([lang])', 'lock');
   assert.deepEqual([record.errors, record.breaches], [[], []]);
 });
+
+test('a strict build accepts a copy without a section that a stock lesson links to', (t) => {
+  const course = startCourse(t, join(packaged, 'cutset'));
+  course.write('course.toml', 'title = "Ours"\nlessons = ["our-database", "electing-a-leader", "the-replicated-log"]');
+  assert.equal(course.run('copy', 'electing-a-leader', 'ours').status, 0);
+  course.edit('lessons/electing-a-leader.md', /^## [^\n]*\{#what-becomes-of-the-old-leader\}.*?(?=^## )/ms, '');
+  const built = course.run('build', 'ours', '--out', 'site', '--strict', '--no-compress');
+  assert.equal(built.status, 0, built.stderr);
+  for (const id of ['electing-a-leader', 'the-replicated-log'])
+    assert.ok(!readFileSync(course.at(`site/lessons/${id}/index.html`)).includes('what-becomes-of-the-old-leader'), id);
+});

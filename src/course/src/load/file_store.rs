@@ -8,10 +8,9 @@ use std::{fs, io};
 
 use super::refusal::{FILE_MIB_MAX, MIB, Refusal, TOTAL_MIB_MAX};
 use super::source_files::{SourceFiles, Version};
-use super::{attachment, picture};
+use super::{attachment, markdown_files, picture};
 use crate::types::PublishedFile;
 
-const MARKDOWN_EXTENSIONS: [&str; 5] = ["md", "markdown", "mdown", "mkd", "mdx"];
 /// File systems allow 255 bytes, and publishing adds suffixes.
 const NAME_BYTES_MAX: usize = 200;
 
@@ -79,7 +78,7 @@ impl FileStore {
     }
 
     /// Resolves symbolic links, and returns the target's path within the course's folder.
-    fn follow_links(&self, path: &str) -> Result<PathBuf, Refusal> {
+    pub(crate) fn follow_links(&self, path: &str) -> Result<PathBuf, Refusal> {
         let root = self.dir.join(".").canonicalize()?;
         let target = root.join(path).canonicalize()?;
         target.strip_prefix(root).map(Path::to_owned).map_err(|_| Refusal::Outside)
@@ -102,7 +101,7 @@ fn check_path(path: &Path) -> Result<(), Refusal> {
     let extension = attachment::extension(&path.to_string_lossy());
     // Folders such as `.github` and `.gitbook` often hold a README's pictures.
     let is_in_hidden_folder = path.iter().any(|name| name.to_string_lossy().starts_with('.'));
-    if MARKDOWN_EXTENSIONS.contains(&extension.as_str()) {
+    if markdown_files::is_markdown(path) {
         Err(Refusal::UnlistedPage)
     } else if is_private(path) || (is_in_hidden_folder && !picture::is_extension(&extension)) {
         Err(Refusal::Hidden)

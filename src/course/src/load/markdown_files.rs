@@ -5,15 +5,16 @@ use std::path::Path;
 
 use super::stock::list_dir;
 
+const EXTENSIONS: [&str; 5] = ["md", "markdown", "mdown", "mkd", "mdx"];
 /// Folders of dependencies and build output, whose Markdown isn't the author's.
 const SKIPPED_FOLDERS: [&str; 4] = ["node_modules", "target", "vendor", "venv"];
 /// Bounds the search, which may start in a home directory.
 const FOLDERS_MAX: usize = 5_000;
 
-/// Returns whether a file's name ends in `.md` or `.markdown`, in upper or lower case.
+/// Returns whether a file has one of Markdown's extensions, in upper or lower case.
 pub fn is_markdown(path: impl AsRef<Path>) -> bool {
     let extension = path.as_ref().extension().unwrap_or_default();
-    extension.eq_ignore_ascii_case("md") || extension.eq_ignore_ascii_case("markdown")
+    EXTENSIONS.iter().any(|known| extension.eq_ignore_ascii_case(known))
 }
 
 /// Returns the Markdown files below `dir`, as relative paths with forward slashes, the shallowest first.
@@ -40,11 +41,4 @@ pub fn find(dir: &Path) -> Vec<String> {
         }
     }
     files
-}
-
-/// Returns whether a file is still inside `dir` once symbolic links are followed.
-pub(crate) fn is_inside(dir: &Path, path: &str) -> bool {
-    // An empty path means the current folder, but can't be canonicalized.
-    let Ok(dir) = Path::new(".").join(dir).canonicalize() else { return false };
-    dir.join(path).canonicalize().is_ok_and(|file| file.starts_with(dir))
 }

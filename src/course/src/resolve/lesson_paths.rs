@@ -36,7 +36,7 @@ pub(super) fn find_file(entry: Snippet<'_>, folder: &Folder<'_>) -> Option<FileP
     let Some(file) = folder.find_local(&path) else {
         return location.fail(format!("there is no file `{path}`"), suggest_or("paths are relative to course.toml"));
     };
-    if markdown_files::is_inside(folder.dir, &path) { Some(file) } else { fail_outside() }
+    if folder.files.follow_links(&path).is_ok() { Some(file) } else { fail_outside() }
 }
 
 /// Gives each entry an id that isn't `taken`: its file's name, or else its whole path, or else that with a number.

@@ -206,7 +206,7 @@ fn is_watched(entry: &DirEntry) -> bool {
         let is_in_frames = entry.path().parent().is_some_and(|parent| parent.ends_with("frames"));
         entry.depth() == 1 || (entry.depth() == 2 && is_in_frames)
     } else {
-        name.ends_with(".md") || name.ends_with(".toml")
+        course::markdown_files::is_markdown(entry.path()) || name.ends_with(".toml")
     }
 }
 
