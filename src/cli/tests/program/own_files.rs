@@ -82,6 +82,7 @@ fn copy_lists_the_lesson_and_never_overwrites() {
     folder.run(&["copy", "quorums", "ours"], 0, "Added");
     assert!(folder.read("ours/course.toml").contains("  \"our-database\",\n  \"quorums\",\n"));
     assert!(folder.read("ours/lessons/quorums.md").contains("title = \"Quorums\""));
+    assert!(folder.read("ours/lessons/quorums.md").starts_with("+++\nadapted_from_cutset = \"quorums\""));
 
     folder.write("ours/lessons/quorums.md", TEXT);
     folder.run(&["copy", "quorums", "ours"], 1, "already exists");
@@ -108,4 +109,26 @@ fn strict_fails_on_a_warning() {
     folder.run(&["claims", "--strict"], 1, warning);
     folder.run(&["claims", "--strict", "--seeds", "0..1"], 1, warning);
     folder.run(&["prerender", "--strict", "--content", "."], 1, "Stopped at 1 warning");
+}
+
+#[test]
+fn claims_names_the_questions_that_no_claim_checks() {
+    let folder = Folder::with(&[]);
+    folder.run(&["new"], 0, "Started");
+    folder.run(&["claims"], 0, "to list them\n3 claims replayed");
+    let lesson = folder.read("lessons/our-database.md");
+    let (before, claim) = lesson.split_once("[[claim]]").unwrap();
+    folder.write("lessons/our-database.md", &[before, &claim[claim.find("```").unwrap()..]].concat());
+    for expected in ["not checked: ", "the answer to `after-failover`", "\n2 claims replayed, 0 false\n"] {
+        folder.run(&["claims"], 0, expected);
+    }
+}
+
+#[test]
+fn new_leaves_templates_out_and_mentions_the_branding_keys() {
+    let folder = Folder::with(&["docs/TEMPLATE.md", "0000-template.md", "template-engine-outage.md"]);
+    folder.run(&["new"], 0, "lists:\n  template-engine-outage.md\nIt has 2 more");
+    for key in ["logo", "stylesheet", "authors", "licence"] {
+        assert!(folder.read("course.toml").contains(&format!("# {key} = ")), "{key}");
+    }
 }

@@ -27,6 +27,15 @@ pub fn teaching_warnings(course: &Course) -> Vec<Problem> {
     warnings
 }
 
+/// Returns the advice about each question of a page whose answer no claim checks.
+pub fn unchecked_answers(page: &Page) -> Vec<Problem> {
+    let diagnostics = Diagnostics::default();
+    for prediction in page.predictions() {
+        check_answer_is_backed(prediction, page, diagnostics.at(&page.file, prediction.line));
+    }
+    diagnostics.take_warnings()
+}
+
 fn check_lesson(lesson: &Lesson, course: &Course, file: Location<'_>) {
     let page = &lesson.page;
     for prediction in page.predictions() {
@@ -39,7 +48,7 @@ fn check_lesson(lesson: &Lesson, course: &Course, file: Location<'_>) {
     check_front_matter(&lesson.meta, file);
     check_incident(lesson, file);
     check_contents(page, file);
-    check_minutes(lesson, file);
+    check_minutes(lesson, course, file);
     check_prerequisites_are_written(lesson, course, file);
     check_introduced_terms(lesson, course, file);
     for block in page.labs() {
@@ -114,7 +123,7 @@ fn check_contents(page: &Page, file: Location<'_>) {
 }
 
 /// Readers and hosts plan by a lesson's minutes, so they may exceed the estimate by a quarter, but never fall below it.
-fn check_minutes(lesson: &Lesson, file: Location<'_>) {
+fn check_minutes(lesson: &Lesson, course: &Course, file: Location<'_>) {
     let minutes = lesson.meta.minutes;
     let estimate = lesson.page.estimated_minutes();
     let upper_bound = estimate + estimate.div_ceil(4);
@@ -132,7 +141,8 @@ fn check_minutes(lesson: &Lesson, file: Location<'_>) {
         );
     }
     let notes_minutes = lesson.page.minutes_in_speaker_notes();
-    if notes_minutes > 0 && notes_minutes != minutes {
+    let is_rest_estimated = !course.is_cutset() && minutes == lesson.page.default_minutes();
+    if notes_minutes > 0 && notes_minutes != minutes && !is_rest_estimated {
         file.advise(
             format!("the speaker notes take {notes_minutes} minutes, the lesson {minutes}"),
             "make them add up to the lesson's minutes",

@@ -28,6 +28,7 @@ pub(crate) fn resolve<'a>(body: &'a Body<'a>, linker: &mut Linker<'a>, cache: &m
         },
         numbering_prefix,
         pending_html: render_properties(&body.properties),
+        section_starts: vec![(0, 0)],
     };
     for node in &body.nodes {
         match node {
@@ -37,6 +38,7 @@ pub(crate) fn resolve<'a>(body: &'a Body<'a>, linker: &mut Linker<'a>, cache: &m
     }
     builder.flush_html();
     builder.footnotes.report_unused();
+    builder.page.minutes_without_notes = builder.page.estimate_sections_without_notes(&builder.section_starts);
     builder.page
 }
 
@@ -47,6 +49,8 @@ struct PageBuilder<'r, 'a> {
     numbering_prefix: Option<u32>,
     /// Consecutive prose, which becomes a single [`Block::Html`].
     pending_html: String,
+    /// The number of blocks and of words before each section, up to the optional exercises.
+    section_starts: Vec<(usize, usize)>,
 }
 
 impl PageBuilder<'_, '_> {
@@ -56,6 +60,8 @@ impl PageBuilder<'_, '_> {
             self.page.practice =
                 Some(Practice { first_block: self.page.body.len(), words_before: self.page.word_count });
         }
+        let start = (self.page.body.len(), self.page.word_count);
+        let section_count = self.page.sections.len();
         self.page.word_count += count_words(tokens);
         let main_text = MainText {
             figures: self.context.figures,
@@ -65,6 +71,12 @@ impl PageBuilder<'_, '_> {
         };
         let html = Renderer { linker: self.context.linker, main_text: Some(main_text) }.render_element(tokens);
         self.pending_html += &self.context.values.fill(&html, tokens[0].location);
+
+        let starts_section = self.page.sections.len() > section_count && self.page.practice.is_none();
+        // An introduction without notes of its own is timed with the first section.
+        if starts_section && (section_count > 0 || self.page.notes().next().is_some()) {
+            self.section_starts.push(start);
+        }
     }
 
     fn add_fenced(&mut self, block: &FencedBlock<'_>) {

@@ -19,10 +19,14 @@ const LAB: &str = "```lab\nid = 'shop'\ntitle = 'Laden'\ncaption = 'C'\nprotocol
     nodes = ['A', 'B', 'M']\npoint = 'SECRET'\n```\n";
 
 fn read(manifest: &str, text: &str) -> Result<Course, String> {
+    read_file(manifest, &format!("+++\ntitle = 'Ausfall'\nminutes = 10\n+++\n{text}"))
+}
+
+fn read_file(manifest: &str, lesson: &str) -> Result<Course, String> {
     let folder = tempfile::tempdir().unwrap();
     let write = |path, text: String| files::write(&folder.path().join(path), text.as_bytes()).unwrap();
     write("course.toml", format!("title = 'Kurs'\n{manifest}"));
-    write("lessons/ours.md", format!("+++\ntitle = 'Ausfall'\nminutes = 10\n+++\n{text}"));
+    write("lessons/ours.md", lesson.to_owned());
     let stock = Stock::read(&Path::new(env!("CARGO_MANIFEST_DIR")).join("../../content"));
     Course::read_cached(folder.path(), &stock, &mut ReadCache::default()).map_err(|problems| problems[0].to_string())
 }
@@ -141,6 +145,7 @@ fn speaker_notes_can_be_left_out_and_still_time_the_lesson() {
     for html in site.values() {
         assert_page(html, &[], &["SECRET", "id=\"notes\""]);
     }
+    assert_page(&site["workshops/index.html"], &[], &["your notes", "Your notes", "The first minutes"]);
     let plan = ["\"a\" data-minutes=\"3\"", "\"b\" data-minutes=\"4\"", "\"c\" data-minutes=\"3\""];
     assert_page(&site["presenter/index.html"], &plan, &[]);
 }
@@ -151,4 +156,58 @@ fn a_document_has_a_sidebar_and_its_full_width_after_a_late_lab() {
     let present = ["lesson is-document", "is-subsection\"><a href=\"#a-1\">A 1<", "</div></div><h2 id=\"e\">"];
     assert_page(&site(ALONE, &text)[OURS], &present, &[]);
     assert_page(&site(ALONE, &format!("## A\n{LAB}## B\n## C\n"))[OURS], &[], &["is-document", "sidebar"]);
+}
+
+#[test]
+fn only_a_stock_lessons_link_preview_has_a_lab() {
+    let course = read(MIXED, LAB).unwrap();
+    let has_lab = |id| crate::link_previews::pictured_lab(&course, course.lesson(id).unwrap()).is_some();
+    assert_eq!(["there-is-no-now", "ours"].map(has_lab), [true, false]);
+}
+
+#[test]
+fn sections_without_notes_count_with_their_reading_time() {
+    let notes = "```notes\nminutes = 5\nask = 'Why?'\n```\n";
+    let two_minutes = "word ".repeat(290);
+    for (text, minutes) in [
+        (format!("Intro.\n## A\n{two_minutes}\n{notes}"), 5),
+        (format!("{notes}## A\n{two_minutes}"), 7),
+        (format!("## A\n{two_minutes}\n## B\n{notes}## C\n{two_minutes}\n{LAB}"), 13),
+        (format!("## A\n{notes}## More {{#practice}}\n{two_minutes}"), 5),
+    ] {
+        assert_eq!(read_file(ALONE, &text).unwrap().lesson("ours").unwrap().meta.minutes, minutes, "{text}");
+    }
+}
+
+#[test]
+fn a_renamed_copy_keeps_its_credit() {
+    let course = read_file(ALONE, "+++\nadapted_from_cutset = 'quorums'\n+++\nText.").unwrap();
+    assert_page(&render(&course)[OURS], &["adapted from Cutset", "CC BY 4.0"], &[]);
+}
+
+#[test]
+fn a_logo_replaces_all_our_icons() {
+    let mut course = read(ALONE, "").unwrap();
+    let logo = course::PublishedFile::new("a.png", Vec::new(), Some(course::Dimensions { width: 512, height: 512 }));
+    let url = logo.url();
+    course.files.logo = Some(logo.into());
+    let stock_manifest = include_str!("../../../../public/manifest.webmanifest");
+    let manifest = crate::assets::stock::rebrand_manifest(stock_manifest, &course).unwrap();
+    assert_page(&manifest, &[&url, "512x512"], &["icons/", "favicon", "Cutset"]);
+    let site_url = "https://example.org/".parse().unwrap();
+    for page in pages::render_all(&course, &assets(), &site_url, &RenderCache::default()).unwrap() {
+        assert_page(&page.content, &[], &["icons/icon-", "favicon.svg"]);
+    }
+}
+
+#[test]
+fn a_track_takes_paths_wherever_it_takes_ids() {
+    let tracks = |name: &str| {
+        let track =
+            format!("lessons = ['{name}']\nknown = ['{name}']\nwithout = ['{name}#a']\nbreaks = {{ '{name}' = 5 }}");
+        let course = read(&format!("lessons = ['lessons/ours.md']\n[[track]]\ntitle = 'T'\n{track}"), "## A\n## B\n");
+        course.map(|course| course.workshops.unwrap().tracks)
+    };
+    assert_eq!(tracks("./lessons/ours.md").unwrap(), tracks("ours").unwrap());
+    assert_page(&tracks("lessons/typo.md").unwrap_err(), &["lessons/typo.md"], &[]);
 }
