@@ -2,6 +2,8 @@
 //!
 //! A page's `<body>` is always English, so that the interface needs no marks, even where a script adds to it.
 
+use std::iter;
+
 use course::Language;
 use html_tokenizer::{StartTag, Token};
 use maud::{Markup, PreEscaped, Render, html};
@@ -10,7 +12,7 @@ use super::text::escape;
 use crate::util::html_tokens::{self, decode};
 
 // Three crates write a lesson's markup, and these lists save each of them from knowing its language. A selector is a
-// tag, `.class`, `#id` or `[attribute]`, or two of those with ` > ` between them. Other elements follow their parent.
+// tag, `.class`, `#id` or `[attribute]`, or several of those joined by ` > `. Other elements follow their parent.
 
 /// The elements that hold our words, or only arrange other elements.
 const INTERFACE: &[&str] = &[
@@ -36,6 +38,12 @@ const INTERFACE: &[&str] = &[
     ".belief > b",
     ".the-point > b",
     ".speaker > b",
+    ".speaker > p > b",
+    ".real > li > dl > dt",
+    ".worksheet-for > span",
+    ".worksheet-do",
+    ".undecided",
+    ".decision > .when",
     "#from-before",
     "#to-take-away",
     "#further-reading",
@@ -77,7 +85,7 @@ pub(crate) fn mark_blocks(language: Option<&Language>, blocks: Markup) -> Markup
         match token {
             Token::StartTag(tag) => {
                 let parent = open_elements.last();
-                let element = Element::new(&tag, parent);
+                let element = Element::new(&tag, &open_elements);
                 let is_in_authored_text = parent.is_some_and(|parent| parent.is_authored);
                 let marks: &[_] = match (is_in_authored_text, element.is_authored) {
                     (false, true) => &[("lang", language.tag.as_str()), ("dir", language.direction())],
@@ -107,7 +115,7 @@ struct Element {
 }
 
 impl Element {
-    fn new(tag: &StartTag<()>, parent: Option<&Self>) -> Self {
+    fn new(tag: &StartTag<()>, ancestors: &[Self]) -> Self {
         let classes = html_tokens::attribute(tag, "class").unwrap_or_default();
         let mut selectors = vec!["*".to_owned(), decode(&tag.name)];
         selectors.extend(classes.split_whitespace().map(|class| format!(".{class}")));
@@ -115,11 +123,11 @@ impl Element {
         selectors.extend(tag.attributes.keys().map(|name| format!("[{}]", decode(name))));
 
         let has = |selectors: &[String], wanted: &str| selectors.iter().any(|selector| selector == wanted);
-        let matches = |selector: &&str| match selector.split_once(" > ") {
-            Some((outer, inner)) => has(&selectors, inner) && parent.is_some_and(|it| has(&it.selectors, outer)),
-            None => has(&selectors, selector),
+        let matches = |selector: &&str| {
+            let mut outwards = iter::once(&selectors).chain(ancestors.iter().rev().map(|outer| &outer.selectors));
+            selector.rsplit(" > ").all(|wanted| outwards.next().is_some_and(|selectors| has(selectors, wanted)))
         };
-        let is_authored = (parent.is_none_or(|parent| parent.is_authored) || AUTHORED.iter().any(matches))
+        let is_authored = (ancestors.last().is_none_or(|parent| parent.is_authored) || AUTHORED.iter().any(matches))
             && !INTERFACE.iter().any(matches);
         Self { selectors, is_authored }
     }

@@ -85,6 +85,22 @@ fn mistakes_in_the_keys_name_the_line_and_the_fix() {
 }
 
 #[test]
+fn the_labels_of_blocks_stay_english() {
+    let text = "```notes\nminutes = 1\nask = 'Wer?'\n```\n\
+        ```real\n[[system]]\nname = 'etcd'\nversion = '3'\nmanual = 'https://etcd.io/'\n\
+        text = 'Wahl.'\nsetting = 'Frist'\ndefault = 'Aus'\n```\n\
+        ```worksheet\nid = 'blatt'\ntitle = 'Blatt'\n\
+        [[question]]\nid = 'q'\nask = 'Ja?'\nchoices = [['ja', 'Ja.'], ['nein', 'Nein.']]\n\
+        [[decision]]\ntopic = 'Zahl'\ntitle = 'Eins.'\nwhen = { q = ['ja'] }\ntext = 'Gut.'\n\
+        [[decision]]\ntopic = 'Zahl'\ntitle = 'Zwei.'\ntext = 'Gut.'\n```\n";
+    let site = site(&format!("{ALONE}\nlanguage = 'de'"), text);
+    for label in ["Ask", "Setting", "Default", "System", "If 1 is a:", "Otherwise:"] {
+        assert_page(&site[OURS], &[&format!("lang=\"en\" dir=\"ltr\">{label}<")], &[]);
+    }
+    assert_page(&site[OURS], &["<dd>Frist", "<b>Eins."], &[]);
+}
+
+#[test]
 fn only_the_authors_text_is_in_their_language() {
     let site = site(&format!("{MIXED}\nlanguage = 'he'"), &format!("Hallo.\n\n```sh\nls\n```\n\n{LAB}"));
     let marked = [
