@@ -67,11 +67,12 @@ fn is_hue_class(selector: &str) -> bool {
 
 /// Returns the variables that `:root` sets. As in a browser, `initial` leaves one unset.
 fn root_variables(css: &str) -> Variables<'_> {
-    let Some(root) = parse_rules(css).into_iter().find(|rule| rule.selector == ":root") else {
-        return Variables::new();
-    };
-    let mut variables: Variables =
-        root.declarations.split(';').filter_map(|declaration| declaration.split_once(':')).collect();
+    let mut variables: Variables = parse_rules(css)
+        .into_iter()
+        .filter(|rule| rule.selector.split(',').any(|selector| selector == ":root"))
+        .flat_map(|rule| rule.declarations.split(';'))
+        .filter_map(|declaration| declaration.split_once(':'))
+        .collect();
     variables.retain(|_, value| *value != "initial");
     variables
 }
@@ -133,7 +134,7 @@ mod tests {
             (
                 "tokens.css",
                 ":root { --lit: initial; --dim: ; --ink: var(--lit, #111) var(--dim, #eee); --t2: var(--lit, #b80) var(--dim, #ec7);\
-                 --sans: \"Plex\", sans-serif; }",
+                 } :root, svg { --sans: \"Plex\", sans-serif; }",
             ),
             ("lab/plate.css", ".t2 { --tc: var(--t2); --on: var(--ink); } .is-plain { --tc: var(--ink); --on: #fff; }"),
             ("lab/canvas.css", ".font-sans { font-family: var(--sans); }"),
