@@ -1,4 +1,4 @@
-// A host's site in another language, built without speaker notes.
+// A host's site in its own language, layout and style.
 
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
@@ -63,4 +63,94 @@ test('a document is laid out wide, found in any language, and published without 
   for (const word of ['Größenänderung', 'डेटाबेस', '障害', 'データベース']) await search(word, 'a[lang="de"]', word);
   await search('clocks', 'a:not([lang])', 'lock');
   assert.deepEqual([record.errors, record.breaches], [[], []]);
+});
+
+const fenced = (language, text) => `\`\`\`${language}\n${text}\n\`\`\`\n`;
+const lab = (id) => fenced('lab', `id = "${id}"\ntitle = "A lab"\ncaption = "Raft."\nprotocol = "raft"\nnodes = ["A", "B", "C"]\nuntil = "2s"`);
+const report = (paragraphCount) => `# Report
+## Summary
+See [the replay](#replay).
+${fenced('console', `$ kubectl get pods\n${'COLUMN   '.repeat(20)}`)}${fenced('diff', '-a\n+b')}
+## Cause
+${'Text.\n\n'.repeat(paragraphCount)}
+## Replay
+${lab('first')}
+Latency is [low / high](<set:first network.latency = "5ms..9ms", "50ms..90ms">).
+## Again
+${fenced('predict', 'id = "q"\nquestion = "Who?"\nchoices = ["A.", "B."]\nanswer = "a"\nlab = "second"\nat = "1s"\nbecause = "Luck."')}
+${lab('second')}
+Afterwards.
+${fenced('notes', 'minutes = 1\nwarn = "Private."')}`;
+
+/** Scrolls to each lab, and returns the classes of whatever overlaps its row. */
+const overlaps = () => [...document.querySelectorAll('.beside')].flatMap((row) => {
+  row.scrollIntoView({ behavior: 'instant' });
+  const { top, bottom } = row.getBoundingClientRect();
+  return [...document.querySelectorAll('.sidebar, .beside')].filter((other) => {
+    const box = other.getBoundingClientRect();
+    return other !== row && box.height > 0 && box.bottom > top + 1 && box.top < bottom - 1;
+  }).map((other) => other.className);
+});
+const style = (page, selector, name) => page.locator(selector).first().evaluate((it, key) => getComputedStyle(it)[key], name);
+
+test('a branded document with labs', async (t) => {
+  const course = startCourse(t, join(packaged, 'cutset'));
+  course.write('course.toml', `title = "The Northwind Traders Reliability Engineering Workshop"
+stylesheet = "theme.css"\nlessons = ["our-database", "huge"]`);
+  course.write('theme.css', ':root { --link: #05a; --sans: Arial; }');
+  course.write('lessons/our-database.md', report(30));
+  course.write('lessons/huge.md', report(3000));
+  const checked = course.run('claims', 'ours');
+  assert.equal(checked.status, 0, checked.stderr);
+  const server = await course.serve();
+  const [usual, huge] = [server.at('lessons/our-database/'), server.at('lessons/huge/')];
+  const viewport = { width: 1366, height: 768 };
+  const browser = await launch();
+  t.after(() => browser.close());
+  const { page } = await visit(browser, usual, { viewport });
+
+  await t.test('shows its whole title, and its style outside the labs', async () => {
+    assert.ok(await page.locator('.wordmark > :first-child').evaluate((it) => it.scrollWidth <= it.clientWidth));
+    const blue = 'rgb(0, 85, 170)';
+    assert.equal(await style(page, 'main > p > a', 'color'), blue);
+    for (const other of ['h2 > a', 'a.btn', '.sidebar a']) assert.notEqual(await style(page, other, 'color'), blue);
+    assert.equal(await style(page, '.sidebar', 'fontFamily'), 'Arial');
+    assert.match(await style(page, '.plate .font-sans', 'fontFamily'), /Cutset Sans/);
+  });
+
+  await t.test('scrolls code by keyboard, and wraps it in print', async () => {
+    const [first, second] = await Promise.all([0, 1].map((n) => page.locator('[data-copy-code]').nth(n).boundingBox()));
+    assert.equal(first.x, second.x);
+    const code = page.locator('pre[tabindex="0"]').first();
+    await code.press('ArrowRight');
+    await page.waitForFunction(() => document.activeElement.scrollLeft > 0);
+    await page.emulateMedia({ media: 'print' });
+    assert.ok(await code.evaluate((it) => it.scrollWidth <= it.clientWidth));
+    assert.match(await code.innerText(), /pods\nCOLUMN {3}/);
+    await page.emulateMedia({ media: 'screen' });
+  });
+
+  await t.test('prints the text after an open question, but not its speaker notes', async () => {
+    await page.locator('.speaker[data-later]').waitFor({ state: 'attached' });
+    await page.emulateMedia({ media: 'print' });
+    assert.equal(await style(page, 'p[data-later]', 'display'), 'block');
+    assert.equal(await style(page, '.speaker[data-later]', 'display'), 'none');
+    await page.emulateMedia({ media: 'screen' });
+  });
+
+  await t.test('shows controls as words without scripts', async () => {
+    const plain = await visit(browser, usual, { javaScriptEnabled: false });
+    const choice = 'p .control > button';
+    await plain.page.locator(choice).first().evaluate((it) => it.setAttribute('aria-pressed', 'true'));
+    assert.equal(await style(plain.page, choice, 'backgroundColor'), 'rgba(0, 0, 0, 0)');
+  });
+
+  await t.test('keeps the sidebar off its labs', async () => {
+    assert.deepEqual(await page.evaluate(overlaps), []);
+    await page.evaluate(() => document.documentElement.classList.add('is-projector'));
+    assert.deepEqual(await page.evaluate(overlaps), []);
+    await page.goto(huge);
+    assert.equal(await style(page, 'main.lesson', 'display'), 'block');
+    assert.deepEqual(await page.evaluate(overlaps), []);
+  });
 });

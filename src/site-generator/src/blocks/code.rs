@@ -28,6 +28,11 @@ pub(super) fn highlight_blocks(prose: &str) -> String {
     page
 }
 
+/// Lets the keyboard reach each block. `style/own-course.css` then scrolls its long lines, which would otherwise wrap.
+pub(super) fn make_scrollable(prose: &str) -> String {
+    prose.replace("<pre ", "<pre tabindex=\"0\" ").replace("<pre>", "<pre tabindex=\"0\">")
+}
+
 /// Undoes the escapes that `course` writes in code.
 fn unescape(html: &str) -> String {
     let escapes = [("&lt;", "<"), ("&gt;", ">"), ("&quot;", "\""), ("&#123;", "{"), ("&amp;", "&")];
@@ -52,8 +57,23 @@ mod tests {
     }
 
     #[test]
+    fn diffs_and_commands_are_marked_but_their_output_is_not() {
+        for (language, code, expected) in [
+            ("diff", "-a\n+b\n", "deleted\">-a"),
+            ("diff", "-a\n+b\n", "inserted\">+b"),
+            ("Shell", "ls 'x'\n", "string\">'x'<"),
+            ("console", "$ ls\nit's 5$ each\n", "$ </span><span class=\"code-keyword\">ls\n</span>it's 5$ each\n<"),
+            ("console", "me@db:~# ls\n", "keyword\">ls"),
+            ("console", "100% done\n", "\"no\">100% done"),
+        ] {
+            let page = render_block(language, code);
+            assert!(page.contains(expected), "{expected} in {page}");
+        }
+    }
+
+    #[test]
     fn code_stays_escaped_in_every_language() {
-        for language in ["sh", "js", "yaml", "nginx", "ini", "html", "no-such-language"] {
+        for language in ["sh", "js", "yaml", "nginx", "ini", "html", "diff", "console", "no-such-language"] {
             let page = render_block(language, "&lt;script&gt; &amp;amp; &quot;\n");
             let code = page.split_once("translate=\"no\">").unwrap().1.split_once("</code>").unwrap().0;
             let without_tags: String =

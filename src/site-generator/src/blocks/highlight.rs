@@ -8,8 +8,11 @@ use syntect::parsing::{ParseState, Scope, ScopeStack, SyntaxSet};
 
 static SYNTAXES: LazyLock<SyntaxSet> = LazyLock::new(two_face::syntax::extra_newlines);
 
-/// TextMate scopes with their classes in `style/course.css`. The first match wins.
-const CLASSES: [(&str, &str); 8] = [
+/// TextMate scopes with their classes in `style/course.css` and `style/own-course.css`. The first match wins.
+const CLASSES: [(&str, &str); 11] = [
+    ("markup.inserted", "code-inserted"),
+    ("markup.deleted", "code-deleted"),
+    ("meta.diff", "code-comment"),
     ("comment", "code-comment"),
     ("entity.name.tag", "code-keyword"),
     ("string.unquoted", ""),
@@ -22,6 +25,34 @@ const CLASSES: [(&str, &str); 8] = [
 
 /// Wraps the code's tokens in spans with CSS classes. Returns `None` if the language is unknown.
 pub(super) fn to_markup(language: &str, code: &str) -> Option<Markup> {
+    match language.to_ascii_lowercase().as_str() {
+        "console" | "shell-session" | "shellsession" | "sh-session" | "terminal" => Some(shell_session(code)),
+        "shell" | "shell-script" => with_grammar("sh", code),
+        "golang" => with_grammar("go", code),
+        "jsonc" | "json5" => with_grammar("json", code),
+        "postgres" | "postgresql" | "psql" | "mysql" => with_grammar("sql", code),
+        _ => with_grammar(language, code),
+    }
+}
+
+/// Tells the commands from their output, which a shell's grammar would take for code.
+fn shell_session(code: &str) -> Markup {
+    html! {
+        @for line in code.split_inclusive('\n') {
+            @match line.split_once(' ').filter(|(first_word, _)| is_prompt(first_word)) {
+                Some((prompt, command)) => { span.code-comment { (prompt) " " } span.code-keyword { (command) } },
+                None => (line),
+            }
+        }
+    }
+}
+
+/// Recognises `$` and `root@db:~#`, but not `100%`.
+fn is_prompt(word: &str) -> bool {
+    word.strip_suffix(['$', '#', '%', '>']).is_some_and(|rest| rest.is_empty() || rest.contains(['@', '~']))
+}
+
+fn with_grammar(language: &str, code: &str) -> Option<Markup> {
     let mut parser = ParseState::new(SYNTAXES.find_syntax_by_token(language)?);
     let mut scopes = ScopeStack::new();
     let mut spans: Vec<(&str, String)> = Vec::new();

@@ -86,7 +86,7 @@ impl<'a> BodyRenderer<'a> {
     fn add_prose(&mut self, html: &str, preceding_challenge: Option<&str>) {
         let html = prose::render(html, self.lesson.meta.incident.as_ref());
         let is_by_host = !self.context.is_cutset() && self.lesson.page.origin != Origin::Stock;
-        let html = if is_by_host { table_cells::mark(&html) } else { html };
+        let html = if is_by_host { code::make_scrollable(&table_cells::mark(&html)) } else { html };
         let mut visible = html.as_str();
         // The text between a challenge and the next heading discusses the solution.
         if let Some(figure_id) = preceding_challenge {

@@ -53,7 +53,7 @@ pub(super) fn sidebar(context: &Context, lesson: &Lesson) -> Markup {
     }
     html! {
         @if entries.len() >= SIDEBAR_HEADINGS_MIN {
-            nav.sidebar aria-label="Headings" { ol { @for entry in entries { (entry) } } }
+            div.sidebar-track { nav.sidebar aria-label="Headings" { ol { @for entry in entries { (entry) } } } }
             script type="module" src=(context.bundle_url(&bundles::OWN_COURSE, "sidebar.js")) {}
         }
     }
