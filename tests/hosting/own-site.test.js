@@ -75,7 +75,7 @@ ${fenced('console', `$ kubectl get pods\n${'COLUMN   '.repeat(20)}`)}${fenced('d
 ${'Text.\n\n'.repeat(paragraphCount)}
 ## Replay
 ${lab('first')}
-Latency is [low / high](<set:first network.latency = "5ms..9ms", "50ms..90ms">).
+Latency is [low / high](<set:first network.latency = 5ms..9ms, 50ms..90ms>).
 ## Again
 ${fenced('predict', 'id = "q"\nquestion = "Who?"\nchoices = ["A.", "B."]\nanswer = "a"\nlab = "second"\nat = "1s"\nbecause = "Luck."')}
 ${lab('second')}

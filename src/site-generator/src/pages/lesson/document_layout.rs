@@ -8,11 +8,13 @@ use crate::assets::bundles;
 use crate::components::context::Context;
 use crate::components::credit;
 use crate::outline::{self, Kind};
-use crate::util::html_tokens::{attribute, decode};
+use crate::util::html_tokens::{attribute, decode, needs_end_tag};
 
 /// A lesson with a figure in one of this many first sections keeps half of the page for figures.
 const OPENING_SECTIONS: usize = 2;
 const SIDEBAR_HEADINGS_MIN: usize = 3;
+/// The rows that the sidebar spans in `style/own-course.css`.
+const GRID_ROWS_MAX: usize = 3000;
 
 pub(crate) fn is_document(context: &Context, lesson: &Lesson) -> bool {
     let mut section_count = 0;
@@ -35,7 +37,28 @@ pub(crate) fn classes(context: &Context, lesson: &Lesson) -> String {
     if context.language_of(&lesson.meta.title).is_some_and(|language| language.is_right_to_left) {
         classes.push_str(" is-rtl");
     }
+    if lesson.page.body.iter().map(row_count).sum::<usize>() > GRID_ROWS_MAX {
+        classes.push_str(" is-huge");
+    }
     classes
+}
+
+/// Counts a block's outermost elements, each of which takes a row of the page's grid.
+fn row_count(block: &Block) -> usize {
+    let Block::Html(html) = block else { return 1 };
+    let mut count = 0;
+    let mut depth = 0;
+    for token in html_tokenizer::tokens(html) {
+        match token {
+            Token::StartTag(tag) => {
+                count += usize::from(depth == 0);
+                depth += i32::from(needs_end_tag(&tag));
+            }
+            Token::EndTag(_) => depth -= 1,
+            _ => {}
+        }
+    }
+    count
 }
 
 /// Lists the sections and subsections. Empty if there are too few to need it.
