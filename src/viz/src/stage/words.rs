@@ -3,7 +3,7 @@
 use maud::{Markup, PreEscaped, Render, html};
 use model::View;
 use model::view::{MessageShape, NodeView, Role, Status, StreamView};
-use model::words::{capitalize, epoch_ring_label, join_with_and, pluralize, spell_number};
+use model::words::{epoch_ring_label, join_with_and, pluralize, spell_number};
 use sim::{Initiator, ProcessId};
 
 use crate::dom::number::whole_ms;
@@ -94,7 +94,9 @@ pub(crate) fn leaders_text(view: &View) -> String {
         many => {
             let each: Vec<String> =
                 many.iter().map(|n| format!("{} in {} {}", n.name, view.epoch_word, n.epoch)).collect();
-            let count = capitalize(&spell_number(many.len(), 9));
+            // `capitalize` would add Unicode's case tables, 4 KB, to the first chunk.
+            let mut count = spell_number(many.len(), 9);
+            count[..1].make_ascii_uppercase();
             format!("{count} nodes believe that they lead: {}.", join_with_and(&each))
         }
     }
