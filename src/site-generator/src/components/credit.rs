@@ -42,7 +42,7 @@ pub(crate) fn sentence(subject: &str, origin: Origin) -> Option<Markup> {
     })
 }
 
-/// Returns "By Ada, Grace and Leslie", if the course names its authors.
+/// Returns "By A, B and C", if the course names its authors.
 pub(crate) fn byline(context: &Context) -> Option<Markup> {
     let authors = &context.course.authorship.authors;
     let (first, others) = authors.split_first()?;
