@@ -77,7 +77,11 @@ test('a strict build accepts a copy without a section that a stock lesson links 
 });
 
 const fenced = (language, text) => `\`\`\`${language}\n${text}\n\`\`\`\n`;
-const lab = (id) => fenced('lab', `id = "${id}"\ntitle = "A lab"\ncaption = "Raft."\nprotocol = "raft"\nnodes = ["A", "B", "C"]\nuntil = "2s"`);
+const lab = (id) =>
+  fenced(
+    'lab',
+    `id = "${id}"\ntitle = "A lab"\ncaption = "Raft."\nprotocol = "raft"\nnodes = ["A", "B", "C"]\nuntil = "2s"`,
+  );
 const report = (paragraphCount) => `# Report
 ## Summary
 See [the replay](#replay).
@@ -94,20 +98,30 @@ Afterwards.
 ${fenced('notes', 'minutes = 1\nwarn = "Private."')}`;
 
 /** Scrolls to each lab, and returns the classes of whatever overlaps its row. */
-const overlaps = () => [...document.querySelectorAll('.beside')].flatMap((row) => {
-  row.scrollIntoView({ behavior: 'instant' });
-  const { top, bottom } = row.getBoundingClientRect();
-  return [...document.querySelectorAll('.sidebar, .beside')].filter((other) => {
-    const box = other.getBoundingClientRect();
-    return other !== row && box.height > 0 && box.bottom > top + 1 && box.top < bottom - 1;
-  }).map((other) => other.className);
-});
-const style = (page, selector, name) => page.locator(selector).first().evaluate((it, key) => getComputedStyle(it)[key], name);
+const overlaps = () =>
+  [...document.querySelectorAll('.beside')].flatMap((row) => {
+    row.scrollIntoView({ behavior: 'instant' });
+    const { top, bottom } = row.getBoundingClientRect();
+    return [...document.querySelectorAll('.sidebar, .beside')]
+      .filter((other) => {
+        const box = other.getBoundingClientRect();
+        return other !== row && box.height > 0 && box.bottom > top + 1 && box.top < bottom - 1;
+      })
+      .map((other) => other.className);
+  });
+const style = (page, selector, name) =>
+  page
+    .locator(selector)
+    .first()
+    .evaluate((it, key) => getComputedStyle(it)[key], name);
 
 test('a branded document with labs', async (t) => {
   const course = startCourse(t, join(packaged, 'cutset'));
-  course.write('course.toml', `title = "The Northwind Traders Reliability Engineering Workshop"
-stylesheet = "theme.css"\nlessons = ["our-database", "huge"]`);
+  course.write(
+    'course.toml',
+    `title = "The Northwind Traders Reliability Engineering Workshop"
+stylesheet = "theme.css"\nlessons = ["our-database", "huge"]`,
+  );
   course.write('theme.css', ':root { --link: #05a; --sans: Arial; }');
   course.write('lessons/our-database.md', report(30));
   course.write('lessons/huge.md', report(3000));
@@ -152,7 +166,10 @@ stylesheet = "theme.css"\nlessons = ["our-database", "huge"]`);
   await t.test('shows controls as words without scripts', async () => {
     const plain = await visit(browser, usual, { javaScriptEnabled: false });
     const choice = 'p .control > button';
-    await plain.page.locator(choice).first().evaluate((it) => it.setAttribute('aria-pressed', 'true'));
+    await plain.page
+      .locator(choice)
+      .first()
+      .evaluate((it) => it.setAttribute('aria-pressed', 'true'));
     assert.equal(await style(plain.page, choice, 'backgroundColor'), 'rgba(0, 0, 0, 0)');
   });
 
