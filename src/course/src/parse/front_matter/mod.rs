@@ -15,6 +15,7 @@ const GENERATOR_KEYS: &[&str] = &[
     "aliases",
     "comments",
     "content_type",
+    "cover",
     "draft",
     "image",
     "keywords",

@@ -54,9 +54,13 @@ pub(super) fn view(load: &Load, world: &World<Load>) -> QueueingView {
 }
 
 fn bottleneck(tiers: &[TierView]) -> usize {
-    let has_fallen_behind = |tier: &TierView| {
-        tier.workers > 0 && [Flow::Late, Flow::Refused, Flow::Shed].iter().any(|flow| tier.totals[*flow] > 0)
+    let missed_calls = |tier: &TierView| match tier.workers {
+        0 => 0,
+        _ => tier.totals[Flow::Late] + tier.totals[Flow::Refused] + tier.totals[Flow::Shed],
     };
+    // Behind a swamped connection pool, a database misses a few calls and then keeps up. Its chart would hide the outage.
+    let negligible = tiers.iter().map(missed_calls).max().unwrap_or(0) / 10;
+    let has_fallen_behind = |tier: &TierView| missed_calls(tier) > negligible.min(tier.totals[Flow::InTime]);
     let capacity = |index: &usize| -> u64 {
         tiers[*index].servers.iter().map(|it| u64::from(it.capacity.unwrap_or(u32::MAX))).sum()
     };

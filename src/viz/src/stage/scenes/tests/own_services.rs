@@ -168,3 +168,19 @@ fn a_customer_with_a_long_name_keeps_all_of_it() {
         assert!(text_of(&draw_scene(&start_untitled(keys), screen).unwrap().markup).contains("mobile-checkout"));
     }
 }
+
+#[test]
+fn the_chart_shows_a_swamped_pool_and_not_the_database_that_it_protects() {
+    let state = start_untitled(
+        "protocol = 'load'\nnodes = ['pool', 'db']\nclients = 1\nuntil = '20s'
+        at = [{ time = '2s', do = { pause = 'db' } }, { time = '4s', do = { resume = 'db' } }]
+        load.client = { rate = 200, calls = { timeout = '300ms', retries = 2 } }
+        load.tier = [
+            { name = 'pool', nodes = ['pool'], concurrency = 20, queue = 500, service = '1ms' },
+            { name = 'db', nodes = ['db'], concurrency = 4, service = '15ms' },
+        ]",
+    );
+    state.seek(ms(15_000));
+    let text = text_of(&draw_scene(&state, DESK).unwrap().markup);
+    assert!(text.contains("calls to pool"), "{text}");
+}
