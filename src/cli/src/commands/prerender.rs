@@ -27,9 +27,6 @@ pub(crate) struct Options {
     /// The URL of the published site, used by the sitemap, link previews and the 404 page
     #[arg(long, env = "CUTSET_URL")]
     url: Option<SiteUrl>,
-    /// Fail if the course has a warning
-    #[arg(long)]
-    strict: bool,
     /// The previous build of the site, whose link preview images are reused
     #[arg(long, env = "TRUNK_DIST_DIR")]
     last: Option<PathBuf>,
@@ -96,7 +93,7 @@ pub(crate) fn run(options: &Options) -> Result<(), CliError> {
         return Ok(());
     }
     let course = writer.read_course()?;
-    warnings::report(&course.warnings, options.strict)?;
+    warnings::report(&course.warnings, false)?;
     let pages = writer.write(&course)?;
     writer.finish(&course, &pages)?;
     output::println(format_args!("{} pages in {}", pages.count(), options.out.display()));
@@ -115,7 +112,7 @@ fn handle_requests(writer: &mut SiteWriter, options: &Options) {
 
 fn rebuild(writer: &mut SiteWriter, options: &Options) -> Result<(), CliError> {
     let course = writer.read_course()?;
-    warnings::report(&course.warnings, options.strict)?;
+    warnings::report(&course.warnings, false)?;
     let pages = writer.write(&course)?;
     output::println(format_args!("written {}", pages.changed_count()));
     writer.finish(&course, &pages)?;

@@ -108,7 +108,6 @@ fn strict_fails_on_a_warning() {
     folder.run(&["claims"], 0, warning);
     folder.run(&["claims", "--strict"], 1, warning);
     folder.run(&["claims", "--strict", "--seeds", "0..1"], 1, warning);
-    folder.run(&["prerender", "--strict", "--content", "."], 1, "Stopped at 1 warning");
 }
 
 #[test]

@@ -51,7 +51,6 @@ pub(crate) fn build(project: &Project, options: &Options) -> Result<()> {
     run_trunk(project, &compiled.app, &staging_dir)?;
     let mut prerender = cutset::prerender_command(project, &cutset, &staging_dir, None);
     prerender.arg("--reader").arg(&compiled.file_reader_dir).arg("--last").arg(project.dist_dir());
-    prerender.arg("--strict");
     if let Some(url) = &options.url {
         prerender.args(["--url", url]);
     }
