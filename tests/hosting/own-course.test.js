@@ -83,7 +83,7 @@ test('participants in an open room are not reloaded, and see no errors', { skip:
 test('the built site has search, frames, credit and an offline copy, and its text stays text', async (t) => {
   const course = startCourse(t, program);
   course.followTutorial();
-  const markup = '<i id=x>&amp;\'</i>';
+  const markup = '<button id=x>&amp;\'</button>';
   for (const text of ['When our database fails', 'Failover in a morning']) course.edit('course.toml', text, `${text} ${markup}`);
   for (const text of ['fails over', 'A confirmed order', 'once a second.', 'No order.', 'its standby', 'order back.', 'afterwards?', 'nobody']) {
     course.edit(LESSON, text, `${text} ${markup}`);
@@ -92,7 +92,7 @@ test('the built site has search, frames, credit and an offline copy, and its tex
   assert.equal(built.status, 0, built.stderr);
   assert.match(built.stderr, /^(warning: .*: HTML is shown as text; .*\n){9}$/);
   for (const file of files(course.at('site')).filter((name) => name.endsWith('.html'))) {
-    assert.ok(!readFileSync(course.at(`site/${file}`), 'utf8').includes('<i id=x>'), file);
+    assert.ok(!readFileSync(course.at(`site/${file}`), 'utf8').includes('<button id=x>'), file);
   }
   assert.ok(!existsSync(course.at('site/agreement')), 'no page of the stock site is left');
 

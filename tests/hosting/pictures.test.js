@@ -95,6 +95,8 @@ test('the preview follows a picture, and shows it under our security policy', as
   }
   await page.waitForLoadState();
   assert.equal(await page.evaluate(() => document.documentElement.scrollWidth), phone.viewport.width);
+  // The list of warnings covers the picture.
+  await page.locator('.course-errors').getByRole('button', { name: 'Close' }).tap();
   await assertGreen(page.getByAltText('Our services'));
 
   const themed = page.getByRole('img', { name: /^By/ });
