@@ -89,7 +89,7 @@ impl Options {
 pub(crate) fn run(options: &Options) -> Result<(), CliError> {
     let mut writer = SiteWriter::new(options.to_config());
     if options.resident {
-        handle_requests(&mut writer, options);
+        handle_requests(&mut writer);
         return Ok(());
     }
     let course = writer.read_course()?;
@@ -101,16 +101,16 @@ pub(crate) fn run(options: &Options) -> Result<(), CliError> {
 }
 
 /// Runs until standard input is closed.
-fn handle_requests(writer: &mut SiteWriter, options: &Options) {
+fn handle_requests(writer: &mut SiteWriter) {
     for _request in stdin().lines().map_while(Result::ok) {
-        if let Err(error) = rebuild(writer, options) {
+        if let Err(error) = rebuild(writer) {
             output::eprintln(error);
             output::println("failed");
         }
     }
 }
 
-fn rebuild(writer: &mut SiteWriter, options: &Options) -> Result<(), CliError> {
+fn rebuild(writer: &mut SiteWriter) -> Result<(), CliError> {
     let course = writer.read_course()?;
     warnings::report(&course.warnings, false)?;
     let pages = writer.write(&course)?;
