@@ -32,8 +32,13 @@ pub(crate) fn to_path(address: &str, file: &str) -> Option<String> {
         Some((folder, _)) if !relative.starts_with('/') => format!("{folder}/{relative}"),
         _ => relative,
     };
+    remove_dot_segments(&joined)
+}
+
+/// Resolves `.`, `..` and repeated slashes. Returns `None` if the path leads above its start.
+pub(crate) fn remove_dot_segments(path: &str) -> Option<String> {
     let mut names = Vec::new();
-    for name in joined.split('/') {
+    for name in path.split('/') {
         match name {
             "" | "." => {}
             ".." => {

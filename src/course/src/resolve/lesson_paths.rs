@@ -5,6 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use deunicode::deunicode;
 
 use crate::load::{FilePath, Folder, markdown_files};
+use crate::parse::address::remove_dot_segments;
 use crate::parse::id::slug;
 use crate::problem::Suggestion;
 use crate::snippet::Snippet;
@@ -91,15 +92,5 @@ pub(super) fn normalize(entry: &str) -> Option<String> {
     if path.starts_with('/') || has_drive_letter {
         return None;
     }
-    let mut segments = Vec::new();
-    for segment in path.split('/') {
-        match segment {
-            "" | "." => {}
-            ".." => {
-                segments.pop()?;
-            }
-            name => segments.push(name),
-        }
-    }
-    Some(segments.join("/"))
+    remove_dot_segments(&path)
 }
