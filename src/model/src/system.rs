@@ -152,10 +152,15 @@ pub struct FaultSearchProfile {
     pub workload: Option<Workload>,
 }
 
+/// The usual [`Workload::promise`].
+pub const EVERY_REQUEST_ANSWERED: &str = "Every request is answered";
+
 /// The requests of a hunt against a service that is idle between them. Faults are aimed at the moments just after a
 /// request, and clients retry until they are answered, so every hunt also requires progress.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Workload {
+    /// The name of the promise that a missing answer breaks.
+    pub promise: &'static str,
     /// The requests to choose from, each with its client's position among the clients.
     pub requests: Vec<(u8, Op)>,
     /// The requests that end every run, once everything is repaired.

@@ -34,6 +34,7 @@ macro_rules! protocols {
             gossip: protocol_gossip::Gossip, gossip_queries;
             consumers: protocol_consumers::Consumers, consumers_queries;
             scripts: protocol_scripts::Scripts, scripts_queries;
+            ownraft: protocol_ownraft::OwnRaft, ownraft_queries;
         }
     };
 }

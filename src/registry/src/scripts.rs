@@ -1,5 +1,6 @@
 //! Readers' scripts, for the code that edits them or has to ask before it runs one.
 
+pub use protocol_ownraft::{OwnRaftConfig, PROGRESS, Stage, plans};
 pub use protocol_scripts::{HandlerCache, NO_ERRORS, ScriptError, Service, check_syntax, limits, schedules};
 use protocol_scripts::{ScriptsConfig, Source};
 
@@ -13,7 +14,12 @@ impl ProtocolConfig {
 
     /// Returns the script that its nodes run, if they run one.
     pub fn script_source(&self) -> Option<&str> {
-        if let Self::Scripts(config) = self { Some(&config.source.0) } else { None }
+        match self {
+            Self::Scripts(ScriptsConfig { source, .. }) | Self::OwnRaft(OwnRaftConfig { source, .. }) => {
+                Some(&source.0)
+            }
+            _ => None,
+        }
     }
 
     /// Returns the settings of nodes that run a script, if its nodes do.
@@ -22,9 +28,9 @@ impl ProtocolConfig {
     }
 
     /// Replaces the script that its nodes run, if they run one.
-    pub fn set_script_source(&mut self, source: &str) {
-        if let Self::Scripts(config) = self {
-            source.clone_into(&mut config.source.0);
+    pub fn set_script_source(&mut self, text: &str) {
+        if let Self::Scripts(ScriptsConfig { source, .. }) | Self::OwnRaft(OwnRaftConfig { source, .. }) = self {
+            text.clone_into(&mut source.0);
         }
     }
 }

@@ -1,6 +1,6 @@
 //! A faster, forward-only run without a trace or checkpoints, for searches that try many seeds.
 
-use crate::action::{Scheduled, sort_script};
+use crate::action::{Action, Initiator, Scheduled, sort_script};
 use crate::event::Event;
 use crate::network::Network;
 use crate::process::{OpOf, Protocol};
@@ -30,6 +30,18 @@ impl<P: Protocol> UntracedRun<P> {
     pub fn run_to(&mut self, to: Time) {
         while self.world.run_next(&self.setup, &self.script, to, &mut self.trace) {}
         self.world.advance_time_to(to);
+    }
+
+    /// Returns the time of the next action, message or timer.
+    pub fn next_due(&mut self) -> Option<Time> {
+        self.world.next_due(&self.script)
+    }
+
+    /// Appends a lesson's action to the script, and applies it. The run must have reached the instant before `at`.
+    pub fn act(&mut self, at: Time, action: Action<OpOf<P>>) {
+        debug_assert!(self.world.halted_by().is_some() || self.world.script_position() == self.script.len());
+        self.script.push(Scheduled { at, by: Initiator::Lesson, action });
+        self.world.run_next(&self.setup, &self.script, at, &mut self.trace);
     }
 
     pub fn protocol(&self) -> &P {

@@ -2,13 +2,21 @@
 
 use registry::scripts::check_syntax;
 
-use super::spec::repair::RepairSpec;
+use super::spec::repair::{RaftStageSpec, RepairSpec};
 use super::toml_text::{self, Parsed};
 use crate::snippet::Snippet;
 
 const REQUIRED_KEYS: [&str; 6] = ["title", "task", "service", "nodes", "script", "solution"];
 
-pub(crate) fn parse(toml: Snippet<'_>) -> Option<Parsed<'_, RepairSpec>> {
+pub(crate) enum ParsedRepair<'a> {
+    Script(Parsed<'a, RepairSpec>),
+    RaftStage(Parsed<'a, RaftStageSpec>),
+}
+
+pub(crate) fn parse(toml: Snippet<'_>) -> Option<ParsedRepair<'_>> {
+    if toml.text.parse::<toml::Table>().is_ok_and(|table| table.contains_key("raft_stage")) {
+        return toml_text::parse_requiring(toml, &["title", "task"]).map(ParsedRepair::RaftStage);
+    }
     let parsed = toml_text::parse_requiring::<RepairSpec>(toml, &REQUIRED_KEYS)?;
     for script in [&parsed.spec.script, &parsed.spec.solution] {
         if let Err(error) = check_syntax(script.get_ref()) {
@@ -16,5 +24,5 @@ pub(crate) fn parse(toml: Snippet<'_>) -> Option<Parsed<'_, RepairSpec>> {
             opening_quotes.with_line(opening_quotes.line + error.line as usize).error(error.message, "");
         }
     }
-    Some(parsed)
+    Some(ParsedRepair::Script(parsed))
 }

@@ -177,6 +177,7 @@ pub enum Namespace {
     // Defined by the course.
     Lesson,
     Repair,
+    RaftStage,
     Term,
     // Defined by a page.
     Choice,
@@ -205,6 +206,7 @@ impl Namespace {
             Self::Sheet => format!("a lab has no details called `{name}`"),
             Self::Value => format!("unknown value `{name}`"),
             Self::Lesson => format!("there is no lesson `{name}`"),
+            Self::RaftStage => format!("there is no stage `{name}`"),
             Self::Repair => format!("there is no repair `{name}`"),
             Self::Term => format!("the glossary has no term `{name}`"),
             Self::Choice => format!("there is no choice `{name}`"),

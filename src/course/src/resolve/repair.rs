@@ -4,8 +4,8 @@ use labs::attack::FaultGroup;
 use labs::attack::repair::{Exercise, RUN_LENGTH, Schedules};
 use labs::encode_run;
 use model::scenario::ClientConfig;
-use registry::scripts::Service;
 use registry::scripts::schedules::LATENCY;
+use registry::scripts::{Service, Stage, plans};
 use registry::{ProtocolConfig, Scenario};
 use sim::{Initiator, Network, Time};
 
@@ -18,8 +18,9 @@ use crate::load::{FilePath, Folder};
 use crate::parse::attack::parse_fault_group;
 use crate::parse::id::UniqueIds;
 use crate::parse::manifest::Manifest;
+use crate::parse::repair::ParsedRepair;
 use crate::parse::spec::action::TimedActionSpec;
-use crate::parse::spec::repair::RepairSpec;
+use crate::parse::spec::repair::{RaftStageSpec, RepairSpec};
 use crate::parse::toml_text::Parsed;
 use crate::problem::{Namespace, Suggestion};
 use crate::snippet::Snippet;
@@ -62,7 +63,43 @@ fn any_lesson_links_to_repairs(pages: &[PageLinks]) -> bool {
     lessons.flat_map(|lesson| &lesson.site_paths).any(|path| path.starts_with("repairs/"))
 }
 
-pub(crate) fn resolve(id: &str, Parsed { toml, spec }: &Parsed<'_, RepairSpec>) -> Option<Repair> {
+pub(crate) fn resolve(id: &str, parsed: &ParsedRepair<'_>) -> Option<Repair> {
+    match parsed {
+        ParsedRepair::Script(parsed) => resolve_script_repair(id, parsed),
+        ParsedRepair::RaftStage(parsed) => resolve_raft_stage(id, parsed),
+    }
+}
+
+fn resolve_raft_stage(id: &str, Parsed { toml, spec }: &Parsed<'_, RaftStageSpec>) -> Option<Repair> {
+    let stage_names = Stage::NAMED.iter().map(|(name, _)| name);
+    let (_, stage) =
+        Stage::NAMED[toml.field_by_key("raft_stage", &spec.raft_stage).look_up(Namespace::RaftStage, stage_names)?];
+    let request_count = match stage {
+        Stage::Elect => 0,
+        Stage::Replicate | Stage::ChangeLeaders | Stage::Restart => 1,
+        Stage::Serve => 2,
+    };
+    let render = |key, markdown| plain_text(toml.field_by_key(key, markdown));
+    Some(Repair {
+        id: id.to_owned(),
+        file: toml.location.file.to_owned(),
+        title: render("title", &spec.title),
+        task: render("task", &spec.task),
+        rules: spec.rules.iter().map(|rule| render("rules", rule)).collect(),
+        lessons: spec.lessons.clone(),
+        requests: Service::Counter.request_help()[..request_count].iter().copied().map(str::to_owned).collect(),
+        hints: spec.hints.iter().map(|hint| render("hints", hint)).collect(),
+        debrief: render("debrief", &spec.debrief),
+        exercise: Exercise {
+            script: stage.starting_script().to_owned(),
+            solution: stage.solution().to_owned(),
+            schedules: Schedules::of_raft(stage),
+            trap_titles: plans::traps(stage).iter().map(|trap| trap.title.to_owned()).collect(),
+        },
+    })
+}
+
+fn resolve_script_repair(id: &str, Parsed { toml, spec }: &Parsed<'_, RepairSpec>) -> Option<Repair> {
     let service_names = Service::NAMED.iter().map(|(name, _)| name);
     let service_index = toml.field_by_key("service", &spec.service).look_up(Namespace::Service, service_names)?;
     let (_, service) = Service::NAMED[service_index];
@@ -73,6 +110,8 @@ pub(crate) fn resolve(id: &str, Parsed { toml, spec }: &Parsed<'_, RepairSpec>) 
         file: toml.location.file.to_owned(),
         title: render("title", &spec.title),
         task: render("task", &spec.task),
+        rules: Vec::new(),
+        lessons: Vec::new(),
         requests: service.request_help().iter().copied().map(str::to_owned).collect(),
         hints: spec.hints.iter().map(|hint| render("hints", hint)).collect(),
         debrief: render("debrief", &spec.debrief),
@@ -110,6 +149,7 @@ fn resolve_schedules(spec: &RepairSpec, toml: Snippet<'_>, service: Service) -> 
         example: encode_schedule(&spec.example, toml, &base),
         traps: spec.trap.iter().map(|trap| encode_schedule(&trap.at, toml, &base)).collect(),
         faults,
+        raft_stage: None,
     })
 }
 

@@ -12,6 +12,10 @@ pub struct Repair {
     pub title: String,
     /// The symptom and the goal.
     pub task: String,
+    /// The things that the script has to do, one by one; may be empty.
+    pub rules: Vec<String>,
+    /// The ids of the lessons that explain them. A course need not have all of these.
+    pub lessons: Vec<String>,
     /// One line of help for each request that clients send.
     pub requests: Vec<String>,
     /// Revealed one at a time.

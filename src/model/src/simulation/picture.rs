@@ -16,6 +16,7 @@ use crate::words::{self, lazy};
 
 /// The most events that stream rates are measured over, so that the cost of a view doesn't grow with the load.
 const STREAM_EVENTS: usize = 20_000;
+const STREAM_RATE_WINDOW_MIN: Span = Span::from_millis(100);
 
 impl<P: Narrate> Simulation<P> {
     /// Builds the view, using these functions to show servers and messages.
@@ -228,7 +229,9 @@ impl<P: Narrate> Simulation<P> {
                 streams.count(from, *to, P::message_kind(message), &|| snapshot(message));
             }
         }
-        streams.into_rates(now.since(since))
+        // At the start of a run, a single message would otherwise count as an enormous rate.
+        let shortest = if enough.is_some() { Span::ZERO } else { STREAM_RATE_WINDOW_MIN };
+        streams.into_rates(now.since(since).max(shortest))
     }
 
     /// Returns the latest loss in each direction of each link.

@@ -27,11 +27,12 @@ use model::op::{Admin, Op};
 use model::scenario::ClientConfig;
 use sim::{ActionError, Context, ProcessId, Protocol, Target};
 
-use self::invariants::{InvariantChecker, Violation};
+use self::invariants::InvariantChecker;
 use self::note::VoteRefusalReason;
 pub use config::{BrokenRaftRules, InitialDisk, RaftConfig};
 pub use disk::{DiskWrite, PersistentState};
-pub use log::{Command, Entry, Log};
+pub use invariants::{Invariant, ObservedServer, SafetyChecker, Violation};
+pub use log::{Command, Entry, Log, LogPosition};
 pub use membership::Membership;
 pub use message::{AppendResult, Message};
 pub use note::Note;

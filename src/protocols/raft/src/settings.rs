@@ -16,11 +16,7 @@ impl Settings for RaftConfig {
                 "a heartbeat each {heartbeat} comes too late for an election timeout of {low}; choose a shorter one"
             )
         })?;
-        for (nth, given) in self.initial_disks.iter().enumerate() {
-            let twice = self.initial_disks[..nth].iter().any(|other| other.server == given.server);
-            check_given(given, twice).map_err(|error| error.prefix_path(&format!("raft.given[{nth}]")))?;
-        }
-        Ok(())
+        InitialDisk::check_all(&self.initial_disks, "raft")
     }
 
     fn warnings(&self, scenario: &Scenario) -> Vec<String> {
@@ -87,7 +83,17 @@ fn drift_apart(scenario: &Scenario) -> u32 {
     most.abs_diff(least)
 }
 
-/// Checks that Raft could have written this initial disk.
+impl InitialDisk {
+    /// Checks that Raft could have written each disk. `table` names the settings that list them.
+    pub fn check_all(disks: &[Self], table: &str) -> Result<(), ValidationError> {
+        for (nth, given) in disks.iter().enumerate() {
+            let twice = disks[..nth].iter().any(|other| other.server == given.server);
+            check_given(given, twice).map_err(|error| error.prefix_path(&format!("{table}.given[{nth}]")))?;
+        }
+        Ok(())
+    }
+}
+
 fn check_given(given: &InitialDisk, twice: bool) -> Result<(), ValidationError> {
     check_that(!twice, "this server is given twice; once is enough").at("node")?;
     let may_vote = given.term > 0 || given.voted_for.is_none();

@@ -22,11 +22,11 @@ pub struct Client {
     /// The index in `near` of the node that it asks. It moves on after silence.
     rotation: usize,
     /// The number of requests that it has begun.
-    pub(crate) started: u32,
+    pub started: u32,
     generated: u32,
-    pub(crate) pending: Option<Request>,
+    pub pending: Option<Request>,
     /// The number of answered requests, and the latest answer.
-    pub(crate) answered: (u32, Value),
+    pub answered: (u32, Value),
     /// A request that was answered, but not to its satisfaction. It is sent anew after a pause.
     pub(crate) unsatisfied: Option<Request>,
     /// The items of its acknowledged orders.
@@ -43,7 +43,7 @@ pub(crate) fn position_in_id(id: &str) -> Option<u8> {
 }
 
 impl Client {
-    pub(crate) fn new(position: u8, config: &ClientConfig, cluster: &Cluster) -> Self {
+    pub fn new(position: u8, config: &ClientConfig, cluster: &Cluster) -> Self {
         let near: Vec<ProcessId> = match &config.linked_servers[..] {
             [] => (0..cluster.node_count).map(ProcessId).collect(),
             some => some.to_vec(),
@@ -66,15 +66,20 @@ impl Client {
     }
 
     /// Returns the node that it asks.
-    pub(crate) fn target(&self) -> ProcessId {
+    pub fn target(&self) -> ProcessId {
         self.pending.as_ref().and_then(Request::fixed_node).unwrap_or(self.near[self.rotation])
+    }
+
+    /// Makes a node the one that it asks, if it has a link to it.
+    pub fn set_target(&mut self, node: ProcessId) {
+        self.rotation = self.near.iter().position(|near| *near == node).unwrap_or(self.rotation);
     }
 
     fn letter(&self) -> String {
         char::from(b'a' + self.position).to_string()
     }
 
-    pub(crate) fn request_id(&self) -> String {
+    pub fn request_id(&self) -> String {
         self.letter() + &self.started.to_string()
     }
 
@@ -89,7 +94,8 @@ impl Client {
         self.ask(ctx);
     }
 
-    fn ask(&self, ctx: &mut Ctx<'_>) {
+    /// Sends its open request, if it has one.
+    pub fn ask(&self, ctx: &mut Ctx<'_>) {
         let Some((op, argument)) = self.pending.as_ref().map(Request::parts) else { return };
         let mut fields = vec![
             ("client", Value::text(&self.letter())),

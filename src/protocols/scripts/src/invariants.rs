@@ -74,7 +74,7 @@ pub struct InvariantMonitor {
 }
 
 impl InvariantMonitor {
-    pub(crate) fn new(cluster: &Cluster) -> Self {
+    pub fn new(cluster: &Cluster) -> Self {
         let start = Linearization { state: cluster.config.service.initial_state(), answers: Default::default() };
         Self {
             node_count: cluster.node_count,
@@ -86,7 +86,8 @@ impl InvariantMonitor {
         }
     }
 
-    fn observe_client(&mut self, who: ProcessId, client: &Client) -> Option<Violation> {
+    /// Checks the answer that a client has just got, if any.
+    pub fn observe_client(&mut self, who: ProcessId, client: &Client) -> Option<Violation> {
         let nth = usize::from(who.0 - self.node_count);
         let (seen, (answered, answer)) = (&self.clients[nth], &client.answered);
         let mut violation = None;

@@ -4,6 +4,8 @@
 //! run can be cloned, hashed and rewound like any other. A `service` says what each `client` asks and which answers
 //! are right. The `invariants` look only at those answers, so a script can keep its state however it likes.
 //! The attack on a repair takes its hardest runs from [`schedules`].
+//!
+//! The protocol `ownraft` runs these nodes and clients inside its own.
 
 mod client;
 mod config;
@@ -26,14 +28,13 @@ use std::sync::Arc;
 use model::scenario::ClientConfig;
 use sim::{Context, ProcessId, Protocol};
 
-use self::client::Client;
-use self::invariants::{InvariantMonitor, Violation};
-use self::node::{DiskState, Handled, Node};
-use self::value::Value;
+pub use client::Client;
 pub use config::{ScriptsConfig, Source};
 pub use interpreter::{HandlerCache, ScriptError, check_syntax};
-pub use invariants::NO_ERRORS;
-pub use service::Service;
+pub use invariants::{InvariantMonitor, NO_ERRORS, Violation};
+pub use node::{DiskState, Handled, Node};
+pub use service::{Request, Service};
+pub use value::Value;
 
 /// A process's interface to the simulator during one step.
 pub(crate) type Ctx<'a> = Context<'a, ScriptsProcess>;
@@ -47,10 +48,16 @@ pub struct Scripts {
 
 /// The facts about the run that every process knows.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) struct Cluster {
+pub struct Cluster {
     node_count: u8,
     client_count: u8,
     config: Arc<ScriptsConfig>,
+}
+
+impl Cluster {
+    pub const fn new(node_count: u8, client_count: u8, config: Arc<ScriptsConfig>) -> Self {
+        Self { node_count, client_count, config }
+    }
 }
 
 #[derive(Clone, Debug)]

@@ -24,7 +24,7 @@ pub struct DiskState {
 
 impl DiskState {
     /// Returns the script's `this` after a boot.
-    pub(crate) fn initial_this(&self) -> Value {
+    pub fn initial_this(&self) -> Value {
         Value::map([("disk", self.saved.clone().unwrap_or_else(|| Value::map([])))])
     }
 }
@@ -60,18 +60,18 @@ pub struct Handled {
 #[derive(Clone, Debug)]
 pub struct Node {
     cluster: Cluster,
-    pub(crate) this: Value,
+    pub this: Value,
     steps: u32,
     /// The name of the timer in each slot, while it is set.
     timers: Vec<Option<Rc<str>>>,
     loopback: VecDeque<Value>,
     flood: FloodDetector,
     /// After an error, the node does nothing more.
-    pub(crate) error: Option<ScriptError>,
+    pub error: Option<ScriptError>,
 }
 
 impl Node {
-    pub(crate) fn new(cluster: Cluster, disk: &DiskState) -> Self {
+    pub fn new(cluster: Cluster, disk: &DiskState) -> Self {
         let (this, steps) = (disk.initial_this(), disk.steps);
         Self {
             cluster,
@@ -82,6 +82,17 @@ impl Node {
             flood: FloodDetector::default(),
             error: None,
         }
+    }
+
+    /// Returns the slot of a timer that is set.
+    pub fn timer_slot(&self, name: &str) -> Option<u8> {
+        self.timers.iter().position(|slot| slot.as_deref() == Some(name)).map(|slot| slot as u8)
+    }
+
+    /// Writes `this.disk` to the disk.
+    pub fn save(&self, ctx: &mut Ctx<'_>) {
+        ctx.write((self.this.get("disk").cloned().unwrap_or_default(), self.steps));
+        ctx.fsync();
     }
 
     fn handle(&mut self, input: Input, ctx: &mut Ctx<'_>) {
@@ -106,8 +117,7 @@ impl Node {
         let timer = |output: &Output| if let Output::SetTimer(name, _) = output { Some(Rc::clone(name)) } else { None };
         let timers = execution.outputs.iter().filter_map(timer).collect();
         ctx.note(Note::Handled(Rc::new(Handled { call, result: self.this.clone(), timers })));
-        ctx.write((self.this.get("disk").cloned().unwrap_or_default(), self.steps));
-        ctx.fsync();
+        self.save(ctx);
         execution.this.clone().and(flood)?;
         let mut outputs = execution.outputs.iter().zip(&execution.output_lines);
         outputs.try_for_each(|(output, line)| self.carry_out(output.clone(), *line, ctx))
@@ -127,7 +137,7 @@ impl Node {
                 ctx.set_timer(Timer::Loopback, LOOPBACK_LATENCY);
             }
             Output::SetTimer(name, after) => {
-                let same = self.timers.iter().position(|slot| slot.as_ref() == Some(&name));
+                let same = self.timer_slot(&name).map(usize::from);
                 let slot = same.or_else(|| self.timers.iter().position(Option::is_none)).unwrap_or(self.timers.len());
                 if slot == limits::TIMERS {
                     return too_many("timers set, which is a flood. Reuse their names", limits::TIMERS);

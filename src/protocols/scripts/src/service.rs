@@ -1,7 +1,7 @@
 //! The services that a script can implement: their requests, and their sequential specifications.
 
 use model::Op;
-use model::system::Workload;
+use model::system::{EVERY_REQUEST_ANSWERED, Workload};
 use serde::{Deserialize, Serialize};
 use sim::{ProcessId, Span};
 
@@ -95,7 +95,7 @@ impl Service {
     }
 
     /// Interprets any operation: one that writes is the service's update, and any other is its query.
-    pub(crate) fn request(self, op: &Op) -> Request {
+    pub fn request(self, op: &Op) -> Request {
         let argument = match op {
             Op::Put { value, .. } | Op::Append { value, .. } | Op::Cas { value, .. } => Value::parse(value),
             _ => Value::Int(1),
@@ -159,13 +159,14 @@ impl Service {
         clients.iter().enumerate().map(move |(nth, client)| (*client, self.query(nth)))
     }
 
-    pub(crate) fn workload(self, nodes: u8) -> Workload {
+    pub fn workload(self, nodes: u8) -> Workload {
         let of_client = |client: u8| {
             let updates = (0..NUMBERS.len()).map(move |nth| self.update(client, nth));
             updates.chain([self.query(0), self.query(1)]).map(move |request| (client, request))
         };
         let encode = |(client, request): (u8, Request)| (client, request.to_op());
         Workload {
+            promise: EVERY_REQUEST_ANSWERED,
             requests: (0..).take(self.client_names().len()).flat_map(of_client).map(encode).collect(),
             final_requests: self.final_requests().map(encode).collect(),
             answer_within: ANSWER_WITHIN,
@@ -190,7 +191,7 @@ impl Request {
     }
 
     /// Returns it as lab files spell it.
-    pub(crate) fn to_op(&self) -> Op {
+    pub fn to_op(&self) -> Op {
         match (self, self.parts()) {
             (Self::Balance { of_payer }, _) => Op::Get { key: if *of_payer { "payer" } else { "payee" }.to_owned() },
             (_, (name, None)) => Op::Get { key: name.to_owned() },

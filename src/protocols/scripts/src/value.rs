@@ -21,7 +21,7 @@ pub enum Value {
 }
 
 impl Value {
-    pub(crate) fn text(text: &str) -> Self {
+    pub fn text(text: &str) -> Self {
         Self::Text(text.into())
     }
 
@@ -31,20 +31,40 @@ impl Value {
     }
 
     /// Builds a map from entries that are sorted by key.
-    pub(crate) fn map<'k>(entries: impl IntoIterator<Item = (&'k str, Self)>) -> Self {
+    pub fn map<'k>(entries: impl IntoIterator<Item = (&'k str, Self)>) -> Self {
         Self::Map(entries.into_iter().map(|(key, value)| (key.into(), value)).collect())
     }
 
     /// Returns a map's entries; none for any other value.
-    pub(crate) fn entries(&self) -> &[(Rc<str>, Self)] {
+    pub fn entries(&self) -> &[(Rc<str>, Self)] {
         if let Self::Map(entries) = self { entries } else { &[] }
     }
 
-    pub(crate) fn get(&self, key: &str) -> Option<&Self> {
+    pub fn get(&self, key: &str) -> Option<&Self> {
         self.entries().iter().find(|(name, _)| **name == *key).map(|(_, value)| value)
     }
 
-    pub(crate) fn as_text(&self) -> Option<&str> {
+    /// Returns a copy of a map in which a key has this value.
+    #[must_use]
+    pub fn with(&self, key: &str, value: Self) -> Self {
+        let mut entries = self.entries().to_vec();
+        match entries.binary_search_by(|(name, _)| (**name).cmp(key)) {
+            Ok(index) => entries[index].1 = value,
+            Err(index) => entries.insert(index, (key.into(), value)),
+        }
+        Self::Map(entries.into())
+    }
+
+    /// Returns an array's items; none for any other value.
+    pub fn items(&self) -> &[Self] {
+        if let Self::List(items) = self { items } else { &[] }
+    }
+
+    pub const fn as_int(&self) -> Option<i64> {
+        if let Self::Int(number) = self { Some(*number) } else { None }
+    }
+
+    pub fn as_text(&self) -> Option<&str> {
         if let Self::Text(text) = self { Some(text) } else { None }
     }
 
@@ -67,7 +87,7 @@ impl Value {
     }
 
     /// Returns the start of it, as a script would write it: `#{a1: true}`.
-    pub(crate) fn literal(&self) -> String {
+    pub fn literal(&self) -> String {
         shortened(self.to_string())
     }
 

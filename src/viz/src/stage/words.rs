@@ -167,11 +167,6 @@ pub(crate) fn describe_view(view: &View) -> Vec<String> {
 
 /// `Messages a second: from c1 to A 280 (call), from A to c1 276 (answer).`
 fn streams_text(view: &View, names: &[String]) -> String {
-    /// Until then, a single message would count as an enormous rate.
-    const RATES_FROM: sim::Time = sim::Time(100_000);
-    if view.at < RATES_FROM {
-        return "The first messages have just been sent.".to_owned();
-    }
     let name = |id: ProcessId| names.get(id.index()).map_or("", String::as_str);
     let one =
         |s: &StreamView| format!("from {} to {} {} ({})", name(s.from), name(s.to), s.messages_per_second, s.kind);

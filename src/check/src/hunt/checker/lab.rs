@@ -5,7 +5,7 @@ use model::scenario::ValidationError;
 use registry::{Run, Scenario};
 use sim::{Span, Time};
 
-use super::{BrokenPromise, EVERY_REQUEST_ANSWERED, NEVER_PANICS, RunChecker, RunVerdict, history_promise};
+use super::{BrokenPromise, NEVER_PANICS, RunChecker, RunVerdict, history_promise, workload};
 use crate::facts::{Facts, QuotedEvents};
 use crate::history::Level;
 use crate::hunt::promise::{LabPromise, changes_setting, unhealed_faults};
@@ -51,7 +51,7 @@ impl LabPromise {
         let is_promised = |name: &str| {
             promised_names().any(|promised| promised == name)
                 || name == NEVER_PANICS
-                || (name == EVERY_REQUEST_ANSWERED && !self.promise.has_checks())
+                || (workload(scenario).is_some_and(|workload| workload.promise == name) && !self.promise.has_checks())
         };
         let mut verdict = checker_for(None).check(scenario)?;
         // A run ends at its first violation, so an invariant outside the promise can hide one inside it.

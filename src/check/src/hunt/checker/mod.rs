@@ -27,9 +27,6 @@ pub const READS_AFTER_FAULTS: &str = "Reads after the last fault";
 /// The promise that every [`model::view::LivenessGoal`] is met by the end of the recovery time.
 pub const PROGRESS_AFTER_FAULTS: &str = "Progress after the last fault";
 
-/// The promise of every protocol that has a [`Workload`].
-pub const EVERY_REQUEST_ANSWERED: &str = "Every request is answered";
-
 /// The promise that a run doesn't panic. It is checked even if [`RunChecker::only_promise`] names another.
 pub const NEVER_PANICS: &str = "Without a panic";
 
@@ -126,10 +123,11 @@ impl RunChecker {
     /// Reports a request that is unanswered at the end, provided that the run left it enough time without faults.
     fn check_overdue(&self, scenario: &Scenario, unanswered: String) -> Option<BrokenPromise> {
         let last_action = scenario.script.last().map_or(Time::ZERO, |scheduled| scheduled.at);
-        let within = workload(scenario).filter(|_| self.is_checked(EVERY_REQUEST_ANSWERED))?.answer_within;
+        let Workload { promise, answer_within: within, .. } =
+            workload(scenario).filter(|it| self.is_checked(it.promise))?;
         let at = all_healed_at(scenario)?.max(last_action) + within;
         let description = unanswered + ", after " + &model::headline::format_span(within) + " without a new fault";
-        (at <= scenario.until).then(|| BrokenPromise { promise: EVERY_REQUEST_ANSWERED.to_owned(), at, description })
+        (at <= scenario.until).then(|| BrokenPromise { promise: promise.to_owned(), at, description })
     }
 
     /// Checks the clients' history and updates the verdict, unless the run has already broken another promise.

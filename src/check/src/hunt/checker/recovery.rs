@@ -8,8 +8,8 @@ use registry::{Run, Scenario};
 use sim::{Action, ProcessId, Span, Time};
 
 use super::{
-    BrokenPromise, EVERY_REQUEST_ANSWERED, LEADER_AFTER_FAULTS, NEVER_PANICS, PROGRESS_AFTER_FAULTS,
-    READS_AFTER_FAULTS, RunChecker, RunVerdict, all_healed_at, changes_voters, workload,
+    BrokenPromise, LEADER_AFTER_FAULTS, NEVER_PANICS, PROGRESS_AFTER_FAULTS, READS_AFTER_FAULTS, RunChecker,
+    RunVerdict, all_healed_at, changes_voters, workload,
 };
 use crate::hunt::panics::catch_panic;
 use crate::stop::{EarlyStop, event_count};
@@ -22,7 +22,7 @@ pub fn promise_names(scenario: &Scenario) -> Result<Vec<&'static str>, Validatio
     let run = scenario.start()?;
     let invariants = run.view().invariants.into_iter().map(|promise| promise.name);
     let progress = (!run.liveness_goals().is_empty()).then_some(PROGRESS_AFTER_FAULTS);
-    let answers = workload(scenario).map(|_| EVERY_REQUEST_ANSWERED);
+    let answers = workload(scenario).map(|workload| workload.promise);
     Ok(invariants
         .chain(answers)
         .chain([LEADER_AFTER_FAULTS, READS_AFTER_FAULTS])

@@ -31,3 +31,20 @@ pub(crate) struct TrapSpec {
     pub(crate) title: String,
     pub(crate) at: Vec<TimedActionSpec>,
 }
+
+/// The texts for a stage of the reader's own Raft. The stage itself supplies the scripts and the traps.
+#[derive(Debug, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub(crate) struct RaftStageSpec {
+    pub(crate) raft_stage: String,
+    pub(crate) title: String,
+    pub(crate) task: String,
+    #[serde(default)]
+    pub(crate) rules: Vec<String>,
+    #[serde(default)]
+    pub(crate) lessons: Vec<String>,
+    #[serde(default)]
+    pub(crate) hints: Vec<String>,
+    #[serde(default)]
+    pub(crate) debrief: String,
+}

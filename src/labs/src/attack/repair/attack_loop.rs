@@ -1,17 +1,28 @@
 //! Checks a script against one run after another, and picks the failure to show.
 
-use check::hunt::checker::EVERY_REQUEST_ANSWERED;
+use model::system::EVERY_REQUEST_ANSWERED;
 use registry::Scenario;
-use registry::scripts::{HandlerCache, NO_ERRORS};
+use registry::scripts::{HandlerCache, NO_ERRORS, PROGRESS};
 use sim::Span;
 
-use super::replay::{check_and_record, shrink_and_replay};
-use super::runs::{CheckedRun, RunGenerator};
+use super::replay::{CheckedRun, check_and_record};
 use super::scenarios::encode_without_source;
 use crate::attack::report::{Mark, Outcome, Report, RunReport};
 
 /// The budget for the remaining runs once a failure has been shown, in units of [`HandlerCache::cost`].
 const BUDGET_AFTER_FAILURE: u64 = 10_000_000;
+
+/// The runs of an attack, numbered from 1. The traps come first.
+pub(super) trait RunSource {
+    fn trap_count(&self) -> u32;
+
+    /// Generates and checks a run. It needn't be thorough once a failure has been shown.
+    fn check_run(&mut self, number: u32, is_thorough: bool) -> Result<CheckedRun, String>;
+
+    /// Replays a run, after shrinking it if it fails.
+    fn shrink_and_replay(&self, number: u32, scenario: &Scenario, report: &mut dyn FnMut(Report))
+    -> Result<(), String>;
+}
 
 /// Ordered from the easiest to follow to the hardest.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
@@ -30,7 +41,7 @@ struct Failure {
 /// Reports up to `run_count` runs, and replays one failure: the clearest among the traps, or else the first after them.
 pub(super) fn run(
     run_count: u32,
-    mut generator: RunGenerator<'_>,
+    generator: &mut dyn RunSource,
     cache: &HandlerCache,
     report: &mut dyn FnMut(Report),
 ) -> Result<(), String> {
@@ -59,7 +70,7 @@ pub(super) fn run(
         if needs_failure && let Some(violation) = verdict.broken {
             let kind = match violation.promise.as_str() {
                 NO_ERRORS => FailureKind::RuntimeError,
-                EVERY_REQUEST_ANSWERED => FailureKind::MissingAnswer,
+                EVERY_REQUEST_ANSWERED | PROGRESS => FailureKind::MissingAnswer,
                 _ => FailureKind::WrongAnswer,
             };
             // A runtime error would recur in most runs, and can be slow to reach.
@@ -70,7 +81,7 @@ pub(super) fn run(
             && let Some(failure) =
                 failures.drain(..).min_by_key(|failure| (failure.kind, failure.scenario.script.len()))
         {
-            shrink_and_replay(failure.run_number, &failure.scenario, cache, report)?;
+            generator.shrink_and_replay(failure.run_number, &failure.scenario, report)?;
             cost_max = Some(cache.cost() + BUDGET_AFTER_FAILURE);
         }
 

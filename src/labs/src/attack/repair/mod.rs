@@ -3,6 +3,7 @@
 //! In this module, `source` is the reader's script. A scenario's `script` field is its list of timed actions.
 
 mod attack_loop;
+mod raft;
 mod replay;
 mod runs;
 mod scenarios;
@@ -14,6 +15,8 @@ use serde::{Deserialize, Serialize};
 use super::message::{VERSION_MISMATCH, decode_message};
 use super::report::Report;
 use crate::encoding::decode_run;
+use attack_loop::RunSource as _;
+use raft::RaftRuns;
 use replay::{check_and_record, find_violation, replay, shrink_and_replay};
 use runs::RunGenerator;
 use scenarios::{decode_with_source, with_faults_undone, with_time_to_answer};
@@ -39,6 +42,7 @@ pub enum Task {
     /// Checks this many runs. The first failure is shrunk and replayed before the attack continues.
     Attack(u32),
     /// Replays the run with this number and code, after shrinking it if it fails.
+    /// A Raft's faults follow its script, so there the run is generated again from its number alone.
     Open(u32, String),
     /// Replays the run with this code.
     Replay(String),
@@ -70,25 +74,39 @@ pub fn run(schedules: &Schedules, source: &str, task: &Task, report: &mut dyn Fn
 
     let decode_for_this_repair = |code: &str, source: &str| {
         let scenario = decode_with_source(code, source)?;
-        let is_same_repair = scenario.protocol == decode_with_source(&schedules.example, source)?.protocol
-            && scenario.nodes == example.nodes
-            && scenario.clients == example.clients;
+        let is_same_repair = match schedules.raft_stage {
+            Some(_) => scenario.protocol.name() == example.protocol.name(),
+            None => {
+                scenario.protocol == decode_with_source(&schedules.example, source)?.protocol
+                    && scenario.nodes == example.nodes
+                    && scenario.clients == example.clients
+            }
+        };
         if is_same_repair { Ok(scenario) } else { Err("the run belongs to another repair".to_owned()) }
     };
-    match task {
-        Task::Attack(run_count) => {
-            let generator = RunGenerator::new(schedules, source, &cache)?;
-            attack_loop::run(*run_count, generator, &cache, report)
+    match (task, schedules.raft_stage) {
+        (Task::Attack(run_count), Some(stage)) => {
+            attack_loop::run(*run_count, &mut RaftRuns::new(stage, source, &cache), &cache, report)
         }
-        Task::Open(number, code) => shrink_and_replay(*number, &decode_with_source(code, source)?, &cache, report),
-        Task::Replay(code) => {
+        (Task::Attack(run_count), None) => {
+            attack_loop::run(*run_count, &mut RunGenerator::new(schedules, source, &cache)?, &cache, report)
+        }
+        (Task::Open(number, _), Some(stage)) => {
+            let runs = RaftRuns::new(stage, source, &cache);
+            runs.shrink_and_replay(*number, &runs.scenario(*number), report)
+        }
+        (Task::Open(number, code), None) => {
+            shrink_and_replay(*number, &decode_with_source(code, source)?, &cache, report)
+        }
+        (Task::Replay(code), Some(_)) => replay(&decode_for_this_repair(code, source)?, report),
+        (Task::Replay(code), None) => {
             let mut scenario = with_time_to_answer(decode_for_this_repair(code, source)?);
             if find_violation(&scenario)?.is_none() {
                 scenario = with_faults_undone(scenario);
             }
             replay(&scenario, report)
         }
-        Task::ReadLink(code) => {
+        (Task::ReadLink(code), _) => {
             decode_for_this_repair(code, "")?;
             let (linked, _) = decode_run(code).map_err(|error| error.to_string())?;
             report(Report::LinkedScript(linked.protocol.script_source().unwrap_or_default().to_owned()));

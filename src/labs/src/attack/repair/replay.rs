@@ -1,9 +1,9 @@
-//! Replays one run of a repair, and reports its steps for the page's sequence diagram.
+//! Checks or replays one run of a repair, and reports its steps for the page.
 
-use check::hunt::{BrokenPromise, RunChecker};
+use check::hunt::{BrokenPromise, RunChecker, RunVerdict};
 use model::view::sequence::Sequence;
-use registry::Scenario;
-use registry::scripts::HandlerCache;
+use registry::scripts::{HandlerCache, NO_ERRORS};
+use registry::{ProtocolConfig, Scenario};
 use sim::Time;
 
 use super::scenarios::with_time_to_answer;
@@ -12,14 +12,22 @@ use crate::attack::shrink::{describe_counterexample, shrink_and_report};
 use crate::encoding::encode_run;
 
 /// In units of [`HandlerCache::cost`].
-const SHRINK_BUDGET: u64 = 5_000_000;
+pub(super) const SHRINK_BUDGET: u64 = 5_000_000;
+
+pub(super) struct CheckedRun {
+    pub(super) scenario: Scenario,
+    pub(super) verdict: RunVerdict,
+}
 
 pub(super) fn replay(scenario: &Scenario, report: &mut dyn FnMut(Report)) -> Result<(), String> {
     let (violation, mut sequence) = check_and_record(scenario)?;
     report(Report::Warnings(core::mem::take(&mut sequence.warnings)));
     let last_step_at = sequence.steps.last().map_or(Time::ZERO, |step| step.at);
     let code = encode_run(scenario, last_step_at);
-    report(Report::Replayed { code, sequence, violation: violation.map(|violation| violation.description) });
+    let describe = |BrokenPromise { promise, description, .. }| {
+        if is_raft(scenario) && promise != NO_ERRORS { format!("{promise}: {description}") } else { description }
+    };
+    report(Report::Replayed { code, sequence, violation: violation.map(describe) });
     Ok(())
 }
 
@@ -45,13 +53,31 @@ pub(super) fn shrink_and_replay(
 
 /// Returns the run's violation, if any, and its steps up to that point.
 pub(super) fn check_and_record(scenario: &Scenario) -> Result<(Option<BrokenPromise>, Sequence), String> {
-    let violation = find_violation(scenario)?;
+    let RunVerdict { broken: violation, simulated_until, .. } = check(scenario.clone())?.verdict;
     let mut run = scenario.start().map_err(|error| error.to_string())?;
-    run.seek(violation.as_ref().map_or(scenario.until, |violation| violation.at));
+    run.seek(violation.as_ref().map_or(simulated_until, |violation| violation.at));
     Ok((violation, run.sequence().unwrap_or_default()))
 }
 
 pub(super) fn find_violation(scenario: &Scenario) -> Result<Option<BrokenPromise>, String> {
-    let verdict = RunChecker::default().check(scenario).map_err(|error| error.to_string())?;
-    Ok(verdict.broken)
+    Ok(check(scenario.clone())?.verdict.broken)
+}
+
+const fn is_raft(scenario: &Scenario) -> bool {
+    matches!(scenario.protocol, ProtocolConfig::OwnRaft(_))
+}
+
+/// Checks a run to its end. A Raft never goes idle, so its run ends once it has recovered.
+pub(super) fn check(scenario: Scenario) -> Result<CheckedRun, String> {
+    check_with(&RunChecker { stops_when_answered: is_raft(&scenario), ..RunChecker::default() }, scenario)
+}
+
+/// After the last answer, a run can show nothing but an error in a late timer. The traps and outages look for those.
+pub(super) fn check_until_answered(scenario: Scenario) -> Result<CheckedRun, String> {
+    check_with(&RunChecker { stops_when_answered: true, ..RunChecker::default() }, scenario)
+}
+
+fn check_with(checker: &RunChecker, scenario: Scenario) -> Result<CheckedRun, String> {
+    let verdict = checker.check(&scenario).map_err(|error| error.to_string())?;
+    Ok(CheckedRun { scenario, verdict })
 }

@@ -1,15 +1,18 @@
 //! Generates the runs of an attack on a script: first the traps, then a mix of random faults, searched schedules and
 //! long outages.
 
-use check::hunt::{HuntOptions, RunChecker, RunVerdict, with_random_faults};
+use check::hunt::{HuntOptions, with_random_faults};
 use model::scenario::Scheduled;
 use registry::Scenario;
 use registry::scripts::schedules::{Faults, Outage, Target};
-use registry::scripts::{HandlerCache, NO_ERRORS};
+use registry::scripts::{HandlerCache, NO_ERRORS, Stage};
 use serde::{Deserialize, Serialize};
 
+use super::attack_loop::RunSource;
+use super::replay::{CheckedRun, check, check_until_answered, shrink_and_replay};
 use super::scenarios::{decode_with_source, with_time_to_answer};
 use crate::attack::plan::{FaultGroup, Plan};
+use crate::attack::report::Report;
 
 /// Outages are slow to run and long to read, so other runs come first.
 const FIRST_OUTAGE_RUN: u32 = 60;
@@ -37,11 +40,8 @@ pub struct Schedules {
     pub traps: Vec<String>,
     /// The faults to inject in generated runs.
     pub faults: Vec<FaultGroup>,
-}
-
-pub(super) struct CheckedRun {
-    pub(super) scenario: Scenario,
-    pub(super) verdict: RunVerdict,
+    /// Set if the script is a Raft. Its stage then determines the traps and the faults.
+    pub raft_stage: Option<Stage>,
 }
 
 pub(super) struct RunGenerator<'a> {
@@ -72,27 +72,6 @@ impl<'a> RunGenerator<'a> {
             can_search: faults.losses,
             cache,
         })
-    }
-
-    pub(super) const fn trap_count(&self) -> u32 {
-        self.traps.len() as u32
-    }
-
-    /// Generates and checks the next run. Unless `is_thorough`, searches stop after one trial and outages are skipped.
-    pub(super) fn check_run(&mut self, number: u32, is_thorough: bool) -> Result<CheckedRun, String> {
-        if let Some(trap) = self.traps.get(number as usize - 1) {
-            return check(trap.clone());
-        }
-        if number % 2 == 1 && self.can_search {
-            let pair_count = self.base.nodes.len().min(SEARCH_BUDGET_NODES_MAX).pow(2) as u64;
-            let cost_max = self.cache.cost() + SEARCH_BUDGET * pair_count;
-            let actions = self.target.search(number.into(), &mut || is_thorough && self.cache.cost() < cost_max);
-            return check_until_answered(self.with_actions(number, actions));
-        }
-        match self.outages.pop_if(|_| is_thorough && number >= FIRST_OUTAGE_RUN) {
-            Some(outage) => self.check_outage(number, outage),
-            None => check_until_answered(with_random_faults(&self.base, number.into(), &self.options)),
-        }
     }
 
     /// Doubles the outage until the script fails or gets slow. A script's limits are meant for runs of ordinary size,
@@ -137,16 +116,34 @@ impl<'a> RunGenerator<'a> {
     }
 }
 
-fn check(scenario: Scenario) -> Result<CheckedRun, String> {
-    check_with(&RunChecker::default(), scenario)
-}
+impl RunSource for RunGenerator<'_> {
+    fn trap_count(&self) -> u32 {
+        self.traps.len() as u32
+    }
 
-/// After the last answer, a run can show nothing but an error in a late timer. The traps and outages look for those.
-fn check_until_answered(scenario: Scenario) -> Result<CheckedRun, String> {
-    check_with(&RunChecker { stops_when_answered: true, ..RunChecker::default() }, scenario)
-}
+    /// Unless `is_thorough`, searches stop after one trial and outages are skipped.
+    fn check_run(&mut self, number: u32, is_thorough: bool) -> Result<CheckedRun, String> {
+        if let Some(trap) = self.traps.get(number as usize - 1) {
+            return check(trap.clone());
+        }
+        if number % 2 == 1 && self.can_search {
+            let pair_count = self.base.nodes.len().min(SEARCH_BUDGET_NODES_MAX).pow(2) as u64;
+            let cost_max = self.cache.cost() + SEARCH_BUDGET * pair_count;
+            let actions = self.target.search(number.into(), &mut || is_thorough && self.cache.cost() < cost_max);
+            return check_until_answered(self.with_actions(number, actions));
+        }
+        match self.outages.pop_if(|_| is_thorough && number >= FIRST_OUTAGE_RUN) {
+            Some(outage) => self.check_outage(number, outage),
+            None => check_until_answered(with_random_faults(&self.base, number.into(), &self.options)),
+        }
+    }
 
-fn check_with(checker: &RunChecker, scenario: Scenario) -> Result<CheckedRun, String> {
-    let verdict = checker.check(&scenario).map_err(|error| error.to_string())?;
-    Ok(CheckedRun { scenario, verdict })
+    fn shrink_and_replay(
+        &self,
+        number: u32,
+        scenario: &Scenario,
+        report: &mut dyn FnMut(Report),
+    ) -> Result<(), String> {
+        shrink_and_replay(number, scenario, self.cache, report)
+    }
 }

@@ -2,12 +2,13 @@
 
 use core::cell::RefCell;
 use std::rc::Rc;
+use std::sync::Arc;
 
 use rustc_hash::{FxHashMap, FxHashSet};
 use sim::ProcessId;
 
-use super::{Call, Execution, Input, Output, execute};
-use crate::{Cluster, Value, limits};
+use super::{Call, Execution, Input, Output, Place, execute};
+use crate::{Cluster, ScriptsConfig, Value, limits};
 
 /// The size of the remembered values at which the cache is emptied. That is about 50 MB.
 const SIZE_MAX: usize = 1_000_000;
@@ -15,11 +16,11 @@ const SIZE_MAX: usize = 1_000_000;
 const LOOKUP_COST: u64 = 10;
 
 /// A node, the address of its state, and an input.
-type Key = (ProcessId, usize, Input);
+type Key = (Place, usize, Input);
 
 #[derive(Default)]
 struct Cache {
-    cluster: Option<Cluster>,
+    config: Option<Arc<ScriptsConfig>>,
     /// One copy of each state. Nodes hold these copies, so a lookup can use a state's address instead of hashing it.
     states: FxHashSet<Value>,
     addresses: FxHashSet<usize>,
@@ -65,12 +66,12 @@ pub(crate) fn execute_cached(cluster: &Cluster, me: ProcessId, call: &Call) -> R
 
 impl Cache {
     fn execute(&mut self, cluster: &Cluster, me: ProcessId, call: &Call) -> Rc<Execution> {
-        if self.size > SIZE_MAX || self.cluster.as_ref() != Some(cluster) {
+        if self.size > SIZE_MAX || self.config.as_ref() != Some(&cluster.config) {
             *self = Self { cost: self.cost, ..Self::default() };
         }
         // Each run has its own copy of the script, and comparing a copy with itself is quick.
-        self.cluster = Some(cluster.clone());
-        let key = (me, address(&self.intern(&call.this)), call.input.clone());
+        self.config = Some(Arc::clone(&cluster.config));
+        let key = (Place::of(cluster, me), address(&self.intern(&call.this)), call.input.clone());
         if let Some(execution) = self.look_up(&key, call.seed) {
             return execution;
         }

@@ -2,6 +2,7 @@
 
 use core::cell::RefCell;
 use std::rc::Rc;
+use std::sync::Arc;
 
 use rhai::debugger::{DebuggerCommand, DebuggerEvent};
 use rhai::packages::{
@@ -18,7 +19,7 @@ use super::convert::{from_rhai, overwrite, size, to_rhai};
 use super::jitter::{Draw, Jitter, timer_span};
 use super::script::Script;
 use super::{Call, Execution, Input, Output, Place, ScriptError, errors};
-use crate::{Cluster, Value, client, limits};
+use crate::{Cluster, ScriptsConfig, Value, client, limits};
 
 /// The most lines and printed texts that are kept of a traced handler.
 const TRACED_LINES: usize = 60;
@@ -56,6 +57,8 @@ thread_local! {
     static HOST: RefCell<Host> = RefCell::default();
     /// The latest script: a hunt runs the same one hundreds of times.
     static COMPILED: RefCell<Option<Rc<Script>>> = const { RefCell::new(None) };
+    /// The same by its run's settings, so that a handler needn't compare the source.
+    static RUNNING: RefCell<Option<(Arc<ScriptsConfig>, Rc<Script>)>> = const { RefCell::new(None) };
     /// Each node's latest `this`, whose memory its next handler reuses.
     static SPARE_STATES: RefCell<[Dynamic; limits::NODES]> = RefCell::default();
 }
@@ -67,6 +70,13 @@ pub(super) fn compiled(source: &str) -> Result<Rc<Script>, ScriptError> {
     let script = Rc::new(ENGINE.with(|engine| Script::compile(engine, source))?);
     COMPILED.set(Some(Rc::clone(&script)));
     Ok(script)
+}
+
+fn script_of(config: &Arc<ScriptsConfig>) -> Result<Rc<Script>, ScriptError> {
+    RUNNING.with_borrow_mut(|running| match running {
+        Some((known, script)) if Arc::ptr_eq(known, config) => Ok(Rc::clone(script)),
+        _ => compiled(&config.source.0).inspect(|script| *running = Some((Arc::clone(config), Rc::clone(script)))),
+    })
 }
 
 pub(crate) fn execute(cluster: &Cluster, me: ProcessId, call: &Call, is_traced: bool) -> Execution {
@@ -81,7 +91,7 @@ pub(super) fn execute_with(
     is_traced: bool,
 ) -> Execution {
     HOST.set(Host { place: Place::of(cluster, me), seed: call.seed, is_traced, ..Host::default() });
-    let this = compiled(&cluster.config.source.0).and_then(|script| {
+    let this = script_of(&cluster.config).and_then(|script| {
         HOST.with_borrow_mut(|host| host.script = Some(Rc::clone(&script)));
         call_handler(engine, &script, me, call)
     });

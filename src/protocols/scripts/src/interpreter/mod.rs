@@ -132,7 +132,7 @@ pub fn check_syntax(source: &str) -> Result<(), ScriptError> {
 }
 
 /// The node that a handler runs on.
-#[derive(Clone, Copy, Default)]
+#[derive(Clone, Copy, Default, PartialEq, Eq, Hash)]
 struct Place {
     me: u8,
     node_count: u8,

@@ -16,6 +16,7 @@ use sim::{Action, EventKind, ProcessId, Span, Time, UntracedRun};
 
 use crate::service::{ANSWER_WITHIN, Request};
 use crate::{Cluster, Scripts, ScriptsConfig, Service, Violation};
+pub use adversary::remove_unneeded;
 pub use outages::Outage;
 
 /// The time that every message of a repair takes, so that a fault hits the message that it is meant for.

@@ -46,7 +46,8 @@ impl Target {
     }
 }
 
-fn remove_unneeded(moves: &mut Vec<Move>, still_fails: &dyn Fn(&[Move]) -> bool) {
+/// Removes ever shorter stretches of moves, as long as the rest still fail.
+pub fn remove_unneeded<M: Clone>(moves: &mut Vec<M>, still_fails: &dyn Fn(&[M]) -> bool) {
     for count in [16, 8, 4, 1, 1] {
         for start in (0..moves.len()).rev() {
             let fewer = [&moves[..start], moves.get(start + count..).unwrap_or_default()].concat();

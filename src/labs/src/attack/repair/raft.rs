@@ -1,0 +1,176 @@
+//! The runs of an attack on a reader's own Raft: the traps of its stage and the earlier ones, then random plans, and
+//! some runs with the hunt's faults, in which timers and latencies are left to chance.
+
+use check::hunt::{BrokenPromise, ScheduleParams, generate_schedule};
+use model::Op;
+use model::rng::SeededRng;
+use model::scenario::Scheduled;
+use registry::scripts::plans::{self, Plan, Target, Trap};
+use registry::scripts::schedules::remove_unneeded;
+use registry::scripts::{HandlerCache, OwnRaftConfig, PROGRESS, Stage};
+use registry::{ProtocolConfig, Scenario};
+use sim::{Action, Initiator, Network, ProcessId, Span, Time};
+
+use super::attack_loop::RunSource;
+use super::replay::{CheckedRun, SHRINK_BUDGET, check, find_violation, replay};
+use super::runs::Schedules;
+use super::scenarios::encode_without_source;
+use crate::attack::plan::{FaultGroup, Plan as HuntPlan};
+use crate::attack::report::Report;
+use crate::attack::shrink::{describe_counterexample, shrink_and_report};
+
+/// One in this many generated runs has the hunt's faults.
+const HUNT_ONE_IN: u32 = 10;
+const HUNT_LENGTH: Time = Time(2_000_000);
+const HUNT_FAULTS_MAX: u32 = 12;
+const HUNT_REQUESTS: u32 = 5;
+const HUNT_LATENCY: (Span, Span) = (Span::from_millis(2), Span::from_millis(15));
+/// A counterexample keeps running this long, so that the reader can see the consequences.
+const TIME_AFTER_VIOLATION: Span = Span::from_millis(500);
+
+impl Schedules {
+    /// Returns the schedules of a stage. Its traps depend on the script, so they have no codes.
+    pub fn of_raft(stage: Stage) -> Self {
+        let example = encode_without_source(&registered(&plans::example("", stage)));
+        Self { example, raft_stage: Some(stage), ..Self::default() }
+    }
+}
+
+pub(super) struct RaftRuns<'a> {
+    stage: Stage,
+    target: Target<'a>,
+    traps: Vec<Trap>,
+    cache: &'a HandlerCache,
+}
+
+impl<'a> RaftRuns<'a> {
+    pub(super) fn new(stage: Stage, source: &'a str, cache: &'a HandlerCache) -> Self {
+        Self { stage, target: Target::new(source, stage), traps: plans::traps(stage), cache }
+    }
+
+    pub(super) fn scenario(&self, number: u32) -> Scenario {
+        self.plan(number).map_or_else(|| self.hunt(number), |plan| self.record(&plan, number))
+    }
+
+    fn plan(&self, number: u32) -> Option<Plan> {
+        match self.traps.get(number as usize - 1) {
+            Some(trap) => Some(trap.plan.clone()),
+            None if number.is_multiple_of(HUNT_ONE_IN) => None,
+            None => Some(plans::random_plan(self.stage, &self.traps, number.into())),
+        }
+    }
+
+    fn record(&self, plan: &Plan, number: u32) -> Scenario {
+        registered(&self.target.record(plan, number.into()))
+    }
+
+    fn hunt(&self, number: u32) -> Scenario {
+        // These faults change leaders, so they come without requests until a script can handle both.
+        let stage = if self.stage == Stage::Replicate { Stage::Elect } else { self.stage };
+        let mut rng = SeededRng::new(number.into());
+        let server_count = rng.choose(&[3, 3, 5]);
+        let mut scenario = registered(&self.target.cluster(stage, server_count));
+        (scenario.seed, scenario.network) = (number.into(), Network::uniform(HUNT_LATENCY.0, HUNT_LATENCY.1));
+
+        let mut faults = vec![FaultGroup::Cuts, FaultGroup::Pauses, FaultGroup::Messages];
+        faults.extend((stage >= Stage::Restart).then_some(FaultGroup::Crashes));
+        let mix = HuntPlan { faults, ..HuntPlan::default() }.hunt_options(&scenario).mix;
+        let params = ScheduleParams {
+            quiet_from: HUNT_LENGTH,
+            workload: None,
+            client_count: 0,
+            ..ScheduleParams::new(&scenario, HUNT_FAULTS_MAX, &mix)
+        };
+        scenario.script = generate_schedule(scenario.seed, &params);
+        for (nth, client) in (1..=HUNT_REQUESTS).zip((server_count..).take(scenario.clients.len()).cycle()) {
+            let at = Time(HUNT_LENGTH.0 * u64::from(nth) / u64::from(HUNT_REQUESTS));
+            let key = rng.choose(&scenario.nodes);
+            let op = if stage == Stage::Serve && rng.random_bool() {
+                Op::Get { key }
+            } else {
+                Op::Put { key, value: (10 * nth).to_string() }
+            };
+            let action = Action::Request { to: ProcessId(client).into(), op };
+            scenario.script.push(Scheduled { at, by: Initiator::Lesson, action });
+        }
+        scenario.script.sort_by_key(|scheduled| scheduled.at);
+        plans::with_time_to_recover(scenario)
+    }
+
+    /// Removes the steps of a plan that a failure doesn't need. Unlike timed actions, the others adapt to that.
+    fn shrink_plan(&self, plan: &Plan, number: u32, violation: &BrokenPromise) -> Scenario {
+        let cost_max = self.cache.cost() + SHRINK_BUDGET;
+        let record = |steps: &[_]| self.record(&Plan { steps: steps.to_vec(), ..plan.clone() }, number);
+        let is_planned = is_before_timeouts(violation, &record(&plan.steps));
+        let mut steps = plan.steps.clone();
+        remove_unneeded(&mut steps, &|fewer| {
+            self.cache.cost() < cost_max && reproduce(&record(fewer), violation, is_planned).is_some()
+        });
+        record(&steps)
+    }
+}
+
+impl RunSource for RaftRuns<'_> {
+    fn trap_count(&self) -> u32 {
+        self.traps.len() as u32
+    }
+
+    fn check_run(&mut self, number: u32, _is_thorough: bool) -> Result<CheckedRun, String> {
+        check(self.scenario(number))
+    }
+
+    fn shrink_and_replay(
+        &self,
+        number: u32,
+        scenario: &Scenario,
+        report: &mut dyn FnMut(Report),
+    ) -> Result<(), String> {
+        let verdict = check(scenario.clone())?.verdict;
+        let Some(violation) = verdict.broken else {
+            return replay(&Scenario { until: verdict.simulated_until, ..scenario.clone() }, report);
+        };
+        let plan = self.plan(number);
+        let start = plan.as_ref().map_or_else(|| scenario.clone(), |plan| self.shrink_plan(plan, number, &violation));
+        let violation = find_violation(&start)?.unwrap_or(violation);
+
+        let is_planned = is_before_timeouts(&violation, &start);
+        // Removing a plan's actions could use up the time to recover, or elect a leader that stage 2 rules out.
+        let keeps_actions =
+            plan.is_some() && (violation.promise == PROGRESS || !is_planned && self.stage == Stage::Replicate);
+        let cost_max = self.cache.cost() + SHRINK_BUDGET;
+        let check_candidate = |candidate: &Scenario| {
+            if *candidate != start && (keeps_actions || self.cache.cost() > cost_max) {
+                return None;
+            }
+            reproduce(candidate, &violation, is_planned)
+        };
+        let (mut shrunk, violation) = shrink_and_report(&check_candidate, &start, violation.clone(), report);
+        shrunk.until = if violation.promise == PROGRESS { violation.at } else { violation.at + TIME_AFTER_VIOLATION };
+        shrunk.script.retain(|scheduled| scheduled.at <= violation.at);
+        report(Report::Shrunk(describe_counterexample(number, &shrunk, violation, None)));
+        replay(&shrunk, report)
+    }
+}
+
+/// Finds a violation of the same promise. One that a plan has brought about isn't traded for one that needs luck.
+fn reproduce(scenario: &Scenario, original: &BrokenPromise, is_planned: bool) -> Option<BrokenPromise> {
+    let mut scenario = scenario.clone();
+    if is_planned {
+        let end = timeouts_from(&scenario).clamp(Time(1), scenario.until);
+        scenario.script.retain(|scheduled| scheduled.at <= end);
+        scenario.until = end;
+    }
+    find_violation(&scenario).ok()?.filter(|found| found.promise == original.promise)
+}
+
+fn is_before_timeouts(violation: &BrokenPromise, scenario: &Scenario) -> bool {
+    violation.at <= timeouts_from(scenario)
+}
+
+fn timeouts_from(scenario: &Scenario) -> Time {
+    if let ProtocolConfig::OwnRaft(config) = &scenario.protocol { Time(config.timeouts_from.0) } else { Time::ZERO }
+}
+
+fn registered(scenario: &model::scenario::Scenario<OwnRaftConfig>) -> Scenario {
+    scenario.with_protocol(ProtocolConfig::OwnRaft(scenario.protocol.clone()))
+}

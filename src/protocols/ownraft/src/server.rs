@@ -1,0 +1,158 @@
+//! A server: a script's node, whose agreed fields and election timer are followed from outside.
+
+use std::rc::Rc;
+
+use model::process::RoleHandler;
+use model::view::Role;
+use protocol_scripts::{self as scripts, DiskState, Node, ScriptsProcess, Value};
+use sim::{Context, Effect, ProcessId, Span, Time};
+
+use crate::fields::{Fields, InvalidField};
+use crate::message::{Message, Received};
+use crate::{Cluster, Ctx, Note, OwnRaftProcess, Timer, given};
+
+pub(crate) const ELECTION_TIMER: &str = "election";
+pub(crate) const HEARTBEAT_TIMER: &str = "heartbeat";
+
+#[derive(Clone, Debug)]
+pub struct Server {
+    pub(crate) id: ProcessId,
+    cluster: Rc<Cluster>,
+    pub(crate) node: Node,
+    /// As of the last handler that left them valid.
+    pub(crate) fields: Fields,
+    /// The `this` that they were read from.
+    fields_source: Value,
+    pub(crate) invalid_field: Option<InvalidField>,
+    pub(crate) election_timer: Option<ElectionTimer>,
+    /// The ids of the requests that its latest step answered.
+    pub(crate) answered_ids: Vec<Rc<str>>,
+    /// The number of messages that it has sent to other servers.
+    pub(crate) sent_count: u32,
+}
+
+/// The election timer, as the script has set it.
+#[derive(Clone, Copy, Debug)]
+pub(crate) struct ElectionTimer {
+    set_at: Time,
+    pub(crate) length: Span,
+    /// The number of times in a row that a follower has restarted it while refusing a vote.
+    pub(crate) restarts_on_refusal: u8,
+}
+
+impl Server {
+    pub(crate) fn new(id: ProcessId, cluster: Rc<Cluster>, disk: &DiskState) -> Self {
+        Self {
+            id,
+            node: Node::new(cluster.scripts.clone(), disk),
+            cluster,
+            fields: Fields::default(),
+            fields_source: Value::Unit,
+            invalid_field: None,
+            election_timer: None,
+            answered_ids: Vec::new(),
+            sent_count: 0,
+        }
+    }
+
+    fn step(
+        &mut self,
+        received: Option<Received>,
+        ctx: &mut Ctx<'_>,
+        handle: impl FnOnce(&mut Node, &mut Context<'_, ScriptsProcess>),
+    ) {
+        let previous_role = self.fields.role;
+        let effects = ctx.run_nested(|nested| handle(&mut self.node, nested));
+        self.read_fields();
+        self.answered_ids.clear();
+        let mut election_timeout = None;
+        for effect in effects {
+            match effect {
+                Effect::Send { to, msg } => self.send(to, msg, received, ctx),
+                Effect::SetTimer { timer, after } => match self.outer_timer(timer) {
+                    Timer::Election => election_timeout = Some(after),
+                    other => ctx.set_timer(other, after),
+                },
+                Effect::Write(write) => ctx.write(write),
+                Effect::Fsync => ctx.fsync(),
+                Effect::Note(note) => ctx.note(Note::Script(note)),
+                _ => unreachable!("a node has no other effects"),
+            }
+        }
+        if let Some(length) = election_timeout {
+            let refuses = previous_role == Role::Follower && received.is_some_and(|it| it.is_refused_by(&self.fields));
+            let restarted = self.election_timer.filter(|_| refuses);
+            let restarts_on_refusal = restarted.map_or(0, |timer| timer.restarts_on_refusal.saturating_add(1));
+            self.election_timer = Some(ElectionTimer { set_at: ctx.clock(), length, restarts_on_refusal });
+        }
+        let is_delayed = self.cluster.config.timeout_delay(ctx.clock()) > Span::ZERO;
+        if election_timeout.is_some() || is_delayed && self.fields.is_leader() != (previous_role == Role::Leader) {
+            self.arm_election_timer(ctx);
+        }
+    }
+
+    fn read_fields(&mut self) {
+        let this = &self.node.this;
+        if self.node.error.is_some() || core::ptr::eq(this.entries(), self.fields_source.entries()) {
+            return;
+        }
+        let mut fields = self.fields.clone();
+        self.invalid_field = fields.update(this, &self.fields_source, &self.cluster).err();
+        if self.invalid_field.is_none() {
+            (self.fields, self.fields_source) = (fields, this.clone());
+        }
+    }
+
+    fn send(&mut self, to: ProcessId, body: scripts::Message, received: Option<Received>, ctx: &mut Ctx<'_>) {
+        match &body {
+            _ if to.0 >= self.cluster.process_count() => return,
+            scripts::Message::Reply(id, _) => self.answered_ids.push(Rc::clone(id)),
+            _ => self.sent_count += 1,
+        }
+        ctx.send(to, Message::from_server(body, to, &self.fields, received));
+    }
+
+    /// A leader's timer is never delayed, because a script may send its heartbeats from it.
+    fn arm_election_timer(&self, ctx: &mut Ctx<'_>) {
+        let Some(ElectionTimer { set_at, length, .. }) = self.election_timer else { return };
+        let delay = if self.fields.is_leader() { Span::ZERO } else { self.cluster.config.timeout_delay(set_at) };
+        ctx.set_timer(Timer::Election, (set_at + delay + length).since(ctx.clock()));
+    }
+
+    fn outer_timer(&self, inner: scripts::Timer) -> Timer {
+        let mut named = [Timer::Election, Timer::Heartbeat].into_iter();
+        named.find(|timer| self.inner_timer(*timer) == Some(inner)).unwrap_or(Timer::Other(inner))
+    }
+
+    fn inner_timer(&self, timer: Timer) -> Option<scripts::Timer> {
+        match timer {
+            Timer::Election => self.node.timer_slot(ELECTION_TIMER).map(scripts::Timer::Script),
+            Timer::Heartbeat => self.node.timer_slot(HEARTBEAT_TIMER).map(scripts::Timer::Script),
+            Timer::Other(inner) => Some(inner),
+        }
+    }
+}
+
+impl RoleHandler<OwnRaftProcess> for Server {
+    fn start(&mut self, ctx: &mut Ctx<'_>) {
+        let cluster = Rc::clone(&self.cluster);
+        let given = cluster.config.given.iter().find(|given| given.server == self.id && ctx.clock() == Time::ZERO);
+        self.step(None, ctx, |node, ctx| {
+            node.start(ctx);
+            if let Some(given) = given {
+                given::install(given, node, ctx);
+            }
+        });
+    }
+
+    fn on_message(&mut self, from: ProcessId, Message { body, kind, term }: Message, ctx: &mut Ctx<'_>) {
+        self.step(Some(Received { from, kind, term }), ctx, |node, ctx| node.on_message(from, body, ctx));
+    }
+
+    fn on_timer(&mut self, timer: Timer, ctx: &mut Ctx<'_>) {
+        self.election_timer.take_if(|_| timer == Timer::Election);
+        if let Some(inner) = self.inner_timer(timer) {
+            self.step(None, ctx, |node, ctx| node.on_timer(inner, ctx));
+        }
+    }
+}
