@@ -57,10 +57,11 @@ fn read_course(folder: &Folder<'_>, cache: &mut ReadCache) -> Option<Course> {
 
     // These refer to the lessons and their sections.
     let lessons: Vec<&Lesson> = parts.iter().flat_map(Part::lessons).collect();
+    let repairs = reader.read_repairs();
+    reader.index.repair_ids = repairs.iter().map(|repair| repair.id.clone()).collect();
     let workshops = reader.read_workshops(&lessons);
     let routes = reader.read_routes(&lessons).unwrap_or_default();
     let symptoms = reader.read_symptoms(&lessons);
-    let repairs = reader.read_repairs();
     let redirects = resolve::redirects::resolve(&manifest, &reader.index);
     let files = resolve::files::resolve(&manifest, &reader.links, folder);
     let corrections = resolve::fragments::match_anchors(&mut reader.links);

@@ -11,18 +11,25 @@ use crate::{output, stock};
 
 #[derive(Clone, Debug, clap::Args)]
 pub(crate) struct Options {
-    /// A repair's file, or the id of a stock repair, such as count-deposits
+    /// A repair's file, or the id of a stock repair, such as count-deposits or raft-elect
     repair: String,
     /// The file with your script [default: the script that the repair starts with]
     script: Option<PathBuf>,
     /// The number of runs to try, starting with the repair's traps
     #[arg(long, default_value_t = RUN_COUNTS[0], value_parser = clap::value_parser!(u32).range(1..))]
     runs: u32,
+    /// Print the script that the repair starts with, instead of attacking it
+    #[arg(long, conflicts_with = "script")]
+    print_script: bool,
 }
 
 /// Prints the verdict, and the first failure step by step. Fails unless the script survives every run.
 pub(super) fn run(options: &Options) -> Result<(), CliError> {
     let repair = load_repair(&options.repair)?;
+    if options.print_script {
+        output::println(format_args!("{}", repair.exercise.script.trim_end()));
+        return Ok(());
+    }
     let script = match &options.script {
         Some(path) => course::text_file::read(path).map_err(|problem| CliError::from_problems(&[problem]))?,
         None => repair.exercise.script.clone(),

@@ -10,7 +10,7 @@ use super::plain_text::plain_text;
 use crate::parse::spec::course::TrackSpec;
 use crate::problem::{ProblemKind, suggest};
 use crate::snippet::Snippet;
-use crate::types::{Lesson, Track};
+use crate::types::{Lesson, Track, TrackRepair};
 
 pub(super) const DEFAULT_TITLE: &str = "The whole course";
 
@@ -30,6 +30,7 @@ pub(super) fn default_track(lessons: &[&Lesson]) -> Track {
         lessons: lessons.iter().map(|lesson| (lesson.id.clone(), Vec::new())).collect(),
         arrival_minutes: 0,
         breaks: BTreeMap::new(),
+        repairs: Vec::new(),
     }
 }
 
@@ -42,7 +43,8 @@ fn replace_paths(spec: &TrackSpec, index: &CourseIndex) -> TrackSpec {
     let to_id = |entry: &str| find_id(entry).unwrap_or_else(|| entry.to_owned());
 
     let mut spec = spec.clone();
-    for entry in spec.lessons.iter_mut().chain(&mut spec.known).map(Spanned::get_mut) {
+    let before_repairs = spec.repairs.iter_mut().map(|repair| &mut repair.after);
+    for entry in spec.lessons.iter_mut().chain(&mut spec.known).chain(before_repairs).map(Spanned::get_mut) {
         *entry = to_id(entry);
     }
     for reference in spec.without.iter_mut().map(Spanned::get_mut) {
@@ -70,6 +72,7 @@ fn resolve_track(spec: &TrackSpec, toml: Snippet<'_>, lessons: &[&Lesson], index
             .collect(),
         arrival_minutes: spec.arrival.into(),
         breaks: resolve_breaks(spec, toml),
+        repairs: resolve_repairs(spec, toml, index),
     }
 }
 
@@ -138,6 +141,23 @@ fn resolve_breaks(spec: &TrackSpec, toml: Snippet<'_>) -> BTreeMap<String, u32> 
         breaks.insert(id.clone(), u32::from(*minutes.get_ref()));
     }
     breaks
+}
+
+fn resolve_repairs(spec: &TrackSpec, toml: Snippet<'_>, index: &CourseIndex) -> Vec<TrackRepair> {
+    let mut repairs = Vec::new();
+    for repair in &spec.repairs {
+        let (id, after) = (repair.id.get_ref(), repair.after.get_ref());
+        if !contains(&spec.lessons, after) {
+            let help = suggest(after, spec.lessons.iter().map(|listed| listed.get_ref().as_str()));
+            toml.at(&repair.after).error(format!("the track has no lesson `{after}` for this repair to follow"), help);
+        } else if index.repair_ids.contains(id) {
+            repairs.push(TrackRepair { id: id.clone(), lesson_id: after.clone(), minutes: repair.minutes.into() });
+        } else {
+            let help = "check its id, or add it to `repairs` at the top of course.toml";
+            toml.at(&repair.id).advise(format!("the course has no repair `{id}`, so the track leaves it out"), help);
+        }
+    }
+    repairs
 }
 
 fn contains(ids: &[Spanned<String>], id: &str) -> bool {

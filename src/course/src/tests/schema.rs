@@ -10,7 +10,7 @@ use sim::Time;
 use strum::VariantNames as _;
 
 use super::vocabulary::{
-    common_names, keys, missing_from, repair_keys, route_keys, setting_names, symptom_keys, variants,
+    common_names, keys, missing_from, raft_stage_keys, repair_keys, route_keys, setting_names, symptom_keys, variants,
 };
 use crate::parse::fenced::BlockKind;
 use crate::parse::spec::action::{ActionSpec, MessageSpec};
@@ -50,9 +50,12 @@ fn the_released_course_has_every_kind_of_block() {
 
 #[test]
 fn the_released_course_has_every_key_of_routes_symptoms_and_repairs() {
-    for (file, keys) in
-        [("routes.toml", route_keys()), ("symptoms.toml", symptom_keys()), ("repairs/own.toml", repair_keys())]
-    {
+    for (file, keys) in [
+        ("routes.toml", route_keys()),
+        ("symptoms.toml", symptom_keys()),
+        ("repairs/own.toml", repair_keys()),
+        ("repairs/own-stage.toml", raft_stage_keys()),
+    ] {
         let missing = missing_from(&read_released(file), &keys);
         assert!(missing.is_empty(), "add these to {RELEASED_DIR}/{file}: {missing:?}");
     }

@@ -44,6 +44,7 @@ pub(super) fn common_names() -> Vec<String> {
         keys::<course::PartSpec>(),
         keys::<course::EntrySpec>(),
         keys::<course::TrackSpec>(),
+        keys::<course::TrackRepairSpec>(),
         keys::<course::RedirectSpec>(),
         keys::<front_matter::LessonSpec>(),
         keys::<front_matter::IncidentSpec>(),
@@ -95,6 +96,10 @@ pub(super) fn route_keys() -> Vec<String> {
 
 pub(super) fn symptom_keys() -> Vec<String> {
     [keys::<routes::SymptomsSpec>(), keys::<routes::SymptomSpec>()].concat()
+}
+
+pub(super) fn raft_stage_keys() -> Vec<String> {
+    keys::<repair::RaftStageSpec>()
 }
 
 pub(super) fn repair_keys() -> Vec<String> {

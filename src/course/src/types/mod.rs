@@ -25,4 +25,4 @@ pub use lab::{AttackClaim, ExpectedOutcome, LabBlock, Prevention, SolutionWhy};
 pub use lesson::{Incident, Lesson, Meta, Source};
 pub use page::{Origin, Page, Practice, Section, UnsourcedNumber};
 pub use repair::Repair;
-pub use workshops::{Track, Workshops};
+pub use workshops::{Track, TrackRepair, Workshops};

@@ -26,4 +26,13 @@ pub struct Track {
     pub arrival_minutes: u32,
     /// The minutes of each break, by the id of the lesson that it follows.
     pub breaks: BTreeMap<String, u32>,
+    pub repairs: Vec<TrackRepair>,
+}
+
+/// Time for a repair, between a lesson and its break.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct TrackRepair {
+    pub id: String,
+    pub lesson_id: String,
+    pub minutes: u32,
 }

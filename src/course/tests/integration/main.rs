@@ -17,6 +17,7 @@ mod listed_files;
 mod many_mistakes;
 mod mutants;
 mod own_course;
+mod own_raft;
 mod predictions;
 mod problems;
 mod promises;

@@ -24,6 +24,11 @@ fn is_runtime_error(failure_summary: &str) -> bool {
     failure_summary.contains(" stops")
 }
 
+/// Returns the stock repairs, without the stages of Raft.
+fn small_repairs() -> impl Iterator<Item = &'static Repair> {
+    COURSE.repairs.iter().filter(|repair| repair.exercise.schedules.raft_stage.is_none())
+}
+
 /// Returns the path and source of each test script for `repair` whose file name starts with `prefix`.
 fn read_scripts(repair: &Repair, prefix: &str) -> Vec<(String, String)> {
     let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../tests/repairs").join(&repair.id);
@@ -38,8 +43,8 @@ fn read_scripts(repair: &Repair, prefix: &str) -> Vec<(String, String)> {
 
 #[test]
 fn the_planted_bug_and_each_wrong_fix_fail_a_trap_in_a_few_steps() {
-    assert_eq!(COURSE.repairs.len(), 6);
-    for repair in &COURSE.repairs {
+    assert_eq!(small_repairs().count(), 6);
+    for repair in small_repairs() {
         let wrong_fixes = read_scripts(repair, "wrong-");
         let trap_count = repair.exercise.trap_titles.len() as u32;
         assert!(wrong_fixes.len() >= 3, "{}", repair.id);
@@ -59,7 +64,7 @@ fn the_planted_bug_and_each_wrong_fix_fail_a_trap_in_a_few_steps() {
 
 #[test]
 fn random_runs_find_each_planted_bug_without_the_traps() {
-    for repair in &COURSE.repairs {
+    for repair in small_repairs() {
         let mut repair = repair.clone();
         repair.exercise.schedules.traps.clear();
         assert!(repair.attack(&repair.exercise.script).count(&Outcome::Broken) > 0, "{}", repair.id);
@@ -68,7 +73,7 @@ fn random_runs_find_each_planted_bug_without_the_traps() {
 
 #[test]
 fn generated_runs_find_the_subtle_mistakes() {
-    for repair in &COURSE.repairs {
+    for repair in small_repairs() {
         let subtle = read_scripts(repair, "subtle-");
         let mut repair = repair.clone();
         // A run's position in the attack is its seed, and the traps come first. Removing them would change which runs
@@ -131,7 +136,7 @@ fn a_flood_is_reported_in_the_first_run() {
 
 #[test]
 fn the_solution_and_other_correct_scripts_survive() {
-    for repair in &COURSE.repairs {
+    for repair in small_repairs() {
         let correct_fixes = read_scripts(repair, "right-");
         assert!(correct_fixes.len() >= 2, "{}", repair.id);
         for (name, source) in correct_fixes.into_iter().chain([(repair.id.clone(), repair.exercise.solution.clone())]) {
@@ -166,7 +171,7 @@ fn an_error_long_after_the_last_answer_is_found() {
 
 #[test]
 fn silence_and_constant_answers_fail() {
-    for repair in &COURSE.repairs {
+    for repair in small_repairs() {
         for answer in [
             "",
             "reply(req, ());",

@@ -98,19 +98,48 @@ pub(super) struct Slot<'a> {
     pub(super) minutes: u32,
     /// The sections that the track skips.
     pub(super) skipped_anchors: &'a [String],
-    /// The length of the break after the lesson.
+    /// The repairs after the lesson.
+    pub(super) repairs: Vec<RepairSlot<'a>>,
+    /// The length of the break after those.
     pub(super) break_minutes: u32,
 }
 
-pub(super) fn track_slots<'a>(course: &Course, track: &'a Track) -> Vec<Slot<'a>> {
+#[derive(Serialize)]
+pub(super) struct RepairSlot<'a> {
+    #[serde(skip)]
+    pub(super) id: &'a str,
+    pub(super) title: &'a str,
+    #[serde(skip)]
+    pub(super) start_minute: u32,
+    pub(super) minutes: u32,
+}
+
+impl Slot<'_> {
+    /// Returns the minute at which the lesson and its repairs are over.
+    pub(super) fn end_minute(&self) -> u32 {
+        self.start_minute + self.minutes + self.repairs.iter().map(|repair| repair.minutes).sum::<u32>()
+    }
+}
+
+pub(super) fn track_slots<'a>(course: &'a Course, track: &'a Track) -> Vec<Slot<'a>> {
     let mut slots = Vec::new();
     let mut start_minute = track.arrival_minutes;
     for (lesson_id, skipped_anchors) in &track.lessons {
         let Some(lesson) = course.lesson(lesson_id) else { continue };
         let minutes = minutes_without(lesson, skipped_anchors);
         let break_minutes = track.breaks.get(lesson_id).copied().unwrap_or_default();
-        slots.push(Slot { lesson_id, start_minute, minutes, skipped_anchors, break_minutes });
-        start_minute += minutes + break_minutes;
+        let mut slot = Slot { lesson_id, start_minute, minutes, skipped_anchors, repairs: Vec::new(), break_minutes };
+        for planned in track.repairs.iter().filter(|planned| planned.lesson_id == *lesson_id) {
+            let Some(repair) = course.repairs.iter().find(|repair| repair.id == planned.id) else { continue };
+            slot.repairs.push(RepairSlot {
+                id: &repair.id,
+                title: &repair.title,
+                start_minute: slot.end_minute(),
+                minutes: planned.minutes,
+            });
+        }
+        start_minute = slot.end_minute() + break_minutes;
+        slots.push(slot);
     }
     slots
 }

@@ -3,7 +3,7 @@
 use course::{Block, Lesson, Track, Workshops};
 use maud::{Markup, PreEscaped, html};
 
-use super::timetable::{self, Slot};
+use super::timetable::{self, RepairSlot, Slot};
 use crate::components::context::Context;
 use crate::components::document::{self, PageMeta};
 use crate::components::text::{inline_markup, replace_subscripts};
@@ -77,8 +77,10 @@ fn track_table(context: &Context, index: usize, track: &Track) -> Markup {
             }
         }
     };
-    let total_minutes =
-        slots.last().map_or(track.arrival_minutes, |last| last.start_minute + last.minutes + last.break_minutes);
+    let repair_cell = |repair: &RepairSlot| {
+        html! { "Exercise: " a href=(context.links.to(&paths::repair(repair.id))) { (context.title(repair.title)) } }
+    };
+    let total_minutes = slots.last().map_or(track.arrival_minutes, |last| last.end_minute() + last.break_minutes);
     html! {
         h3 { (context.title(&track.title)) }
         @if !track.blurb.is_empty() { p { (context.text_of(&track.title, inline_markup(&track.blurb))) } }
@@ -89,7 +91,8 @@ fn track_table(context: &Context, index: usize, track: &Track) -> Markup {
                     (row(0, html! { "Arrive, join the network, open the course" }, track.arrival_minutes))
                     @for slot in &slots {
                         (row(slot.start_minute, lesson_cell(slot), slot.minutes))
-                        (row(slot.start_minute + slot.minutes, html! { "Break" }, slot.break_minutes))
+                        @for repair in &slot.repairs { (row(repair.start_minute, repair_cell(repair), repair.minutes)) }
+                        (row(slot.end_minute(), html! { "Break" }, slot.break_minutes))
                     }
                     tr {
                         td { (format_time(total_minutes)) }

@@ -168,6 +168,7 @@ fn workshops() -> Workshops {
             lessons,
             arrival_minutes: 15,
             breaks: BTreeMap::from([("one".into(), 10)]),
+            repairs: Vec::new(),
         }],
         page: Page { body: vec![Block::Html("<h2 id=\"tracks\">Tracks</h2>".into())], ..Page::default() },
     }

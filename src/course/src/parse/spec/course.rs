@@ -76,6 +76,17 @@ pub(crate) struct TrackSpec {
     pub(crate) arrival: u16,
     #[serde(default)]
     pub(crate) breaks: BTreeMap<String, Spanned<u16>>,
+    #[serde(default)]
+    pub(crate) repairs: Vec<TrackRepairSpec>,
+}
+
+/// An item of a track's `repairs`.
+#[derive(Clone, Debug, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub(crate) struct TrackRepairSpec {
+    pub(crate) id: Spanned<String>,
+    pub(crate) after: Spanned<String>,
+    pub(crate) minutes: u16,
 }
 
 /// `[[moved]]` in `course.toml`.

@@ -88,16 +88,13 @@ fn NextSection(presenter: Presenter) -> impl IntoView {
             .iter()
             .filter(|section| is_here(&section.lesson))
             .find_map(|section| Some(text_of(&section.element, ".show > span")?.replacen("Lab ", "", 1)));
-        let pause = lesson
-            .as_ref()
-            .and_then(|lesson| notes.timetable_slot(&presenter.chosen_track_id(), &lesson.id()))
-            .map(|slot| slot.break_minutes)
-            .filter(|pause| *pause > 0);
-        let title = upcoming.first().and_then(|next| match pause {
-            _ if is_here(&next.lesson) => text_of(&next.element, "h3"),
-            Some(pause) => Some(format!("A break of {pause} min, then {}", text_of(&next.lesson, "h2 a")?)),
-            None => text_of(&next.lesson, "h2 a"),
-        });
+        let slot = lesson.as_ref().and_then(|lesson| notes.timetable_slot(&presenter.chosen_track_id(), &lesson.id()));
+        let next_lesson = upcoming.first().and_then(|next| text_of(&next.lesson, "h2 a"));
+        let title = match (upcoming.first(), slot) {
+            (Some(next), _) if is_here(&next.lesson) => text_of(&next.element, "h3"),
+            (_, Some(slot)) => slot.describe_following(next_lesson),
+            (_, None) => next_lesson,
+        };
         (title, lab, upcoming.first().is_some_and(|next| !is_here(&next.lesson)))
     });
     let is_confirming = move || presenter.confirming.get() == Some(Confirmation::LeaveQuestion);

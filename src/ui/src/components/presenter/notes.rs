@@ -36,8 +36,27 @@ pub(super) struct TimetableSlot {
     pub(super) minutes: u64,
     /// The anchors of the sections that are skipped.
     skipped_anchors: Vec<String>,
-    /// The length of the break after it.
-    pub(super) break_minutes: u64,
+    /// The repairs after it.
+    repairs: Vec<RepairSlot>,
+    /// The length of the break after those.
+    break_minutes: u64,
+}
+
+#[derive(Deserialize)]
+struct RepairSlot {
+    title: String,
+    minutes: u64,
+}
+
+impl TimetableSlot {
+    /// Describes what follows the lesson, up to the next one.
+    pub(super) fn describe_following(&self, next_lesson: Option<String>) -> Option<String> {
+        let repairs = self.repairs.iter().map(|repair| format!("{} min for “{}”", repair.minutes, repair.title));
+        let pause =
+            (self.break_minutes > 0 && next_lesson.is_some()).then(|| format!("a break of {} min", self.break_minutes));
+        let parts: Vec<String> = repairs.chain(pause).chain(next_lesson).collect();
+        (!parts.is_empty()).then(|| model::words::capitalize(&parts.join(", then ")))
+    }
 }
 
 pub(super) fn duration_minutes(lesson_or_section: &Element) -> u64 {
