@@ -63,6 +63,8 @@ pub struct AttackResult {
     pub failure_steps: Vec<String>,
     /// A summary of that failure, or the reason why the script can't run.
     pub failure_summary: Option<String>,
+    /// The number of that run, from 1.
+    pub failure_run: Option<u32>,
     /// That run, encoded for a share link.
     pub run_code: Option<String>,
     /// Likely mistakes in the script.
@@ -83,6 +85,7 @@ impl AttackResult {
     fn record(&mut self, report: Report, warn: &mut dyn FnMut(Warning)) {
         match report {
             Report::Run(run) => self.outcomes.push(run.outcome),
+            Report::Shrunk(counterexample) => self.failure_run = Some(counterexample.run_number),
             Report::Replayed { code, sequence, violation } => {
                 self.failure_steps = sequence.story.into_iter().map(|(_, line)| line).collect();
                 self.run_code = Some(code);

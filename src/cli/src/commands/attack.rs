@@ -44,9 +44,12 @@ pub(super) fn run(options: &Options) -> Result<(), CliError> {
         return Ok(());
     }
 
-    for (title, outcome) in repair.exercise.trap_titles.iter().zip(&result.outcomes) {
+    for (number, (title, outcome)) in (1..).zip(repair.exercise.trap_titles.iter().zip(&result.outcomes)) {
         if *outcome == Outcome::Broken {
-            output::println(format_args!("Failed the trap: {title}"));
+            let is_one_of_several = result.failure_run == Some(number) && result.count(&Outcome::Broken) > 1;
+            let remark =
+                if is_one_of_several && repair.exercise.schedules.raft_stage.is_some() { " (shown below)" } else { "" };
+            output::println(format_args!("Failed the trap: {title}{remark}"));
         }
     }
     if !result.failure_steps.is_empty() {

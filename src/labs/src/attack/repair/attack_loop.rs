@@ -16,6 +16,11 @@ const BUDGET_AFTER_FAILURE: u64 = 10_000_000;
 pub(super) trait RunSource {
     fn trap_count(&self) -> u32;
 
+    /// Of several failures, the one with the lowest rank is shown.
+    fn rank(&self, failure: &Failure) -> (FailureKind, usize) {
+        (failure.kind, failure.scenario.script.len())
+    }
+
     /// Generates and checks a run. It needn't be thorough once a failure has been shown.
     fn check_run(&mut self, number: u32, is_thorough: bool) -> Result<CheckedRun, String>;
 
@@ -26,15 +31,15 @@ pub(super) trait RunSource {
 
 /// Ordered from the easiest to follow to the hardest.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-enum FailureKind {
+pub(super) enum FailureKind {
     RuntimeError,
     WrongAnswer,
     MissingAnswer,
 }
 
-struct Failure {
-    kind: FailureKind,
-    run_number: u32,
+pub(super) struct Failure {
+    pub(super) kind: FailureKind,
+    pub(super) run_number: u32,
     scenario: Scenario,
 }
 
@@ -78,8 +83,7 @@ pub(super) fn run(
             failures.push(Failure { kind, run_number: number, scenario: scenario.clone() });
         }
         if (is_last || number >= generator.trap_count())
-            && let Some(failure) =
-                failures.drain(..).min_by_key(|failure| (failure.kind, failure.scenario.script.len()))
+            && let Some(failure) = failures.drain(..).min_by_key(|failure| generator.rank(failure))
         {
             generator.shrink_and_replay(failure.run_number, &failure.scenario, report)?;
             cost_max = Some(cache.cost() + BUDGET_AFTER_FAILURE);

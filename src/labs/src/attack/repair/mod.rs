@@ -93,7 +93,7 @@ pub fn run(schedules: &Schedules, source: &str, task: &Task, report: &mut dyn Fn
         }
         (Task::Open(number, _), Some(stage)) => {
             let runs = RaftRuns::new(stage, source, &cache);
-            runs.shrink_and_replay(*number, &runs.scenario(*number), report)
+            runs.shrink_and_replay(*number, &runs.scenario(*number, &|| true), report)
         }
         (Task::Open(number, code), None) => {
             shrink_and_replay(*number, &decode_with_source(code, source)?, &cache, report)

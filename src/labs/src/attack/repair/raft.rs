@@ -11,7 +11,7 @@ use registry::scripts::{HandlerCache, OwnRaftConfig, PROGRESS, Stage};
 use registry::{ProtocolConfig, Scenario};
 use sim::{Action, Initiator, Network, ProcessId, Span, Time};
 
-use super::attack_loop::RunSource;
+use super::attack_loop::{Failure, FailureKind, RunSource};
 use super::replay::{CheckedRun, SHRINK_BUDGET, check, find_violation, replay};
 use super::runs::Schedules;
 use super::scenarios::encode_without_source;
@@ -19,6 +19,9 @@ use crate::attack::plan::{FaultGroup, Plan as HuntPlan};
 use crate::attack::report::Report;
 use crate::attack::shrink::{describe_counterexample, shrink_and_report};
 
+const PLANS_PER_RUN: u64 = 6;
+/// Searching pauses while the runs so far have cost more than this on average, in units of [`HandlerCache::cost`].
+const BUDGET_PER_RUN: u64 = 100_000;
 /// One in this many generated runs has the hunt's faults.
 const HUNT_ONE_IN: u32 = 10;
 const HUNT_LENGTH: Time = Time(2_000_000);
@@ -48,16 +51,21 @@ impl<'a> RaftRuns<'a> {
         Self { stage, target: Target::new(source, stage), traps: plans::traps(stage), cache }
     }
 
-    pub(super) fn scenario(&self, number: u32) -> Scenario {
-        self.plan(number).map_or_else(|| self.hunt(number), |plan| self.record(&plan, number))
+    pub(super) fn scenario(&self, number: u32, may_search: &dyn Fn() -> bool) -> Scenario {
+        self.plan(number, may_search).map_or_else(|| self.hunt(number), |plan| self.record(&plan, number))
     }
 
-    fn plan(&self, number: u32) -> Option<Plan> {
-        match self.traps.get(number as usize - 1) {
-            Some(trap) => Some(trap.plan.clone()),
-            None if number.is_multiple_of(HUNT_ONE_IN) => None,
-            None => Some(plans::random_plan(self.stage, &self.traps, number.into())),
+    /// A generated run tries several random plans while `may_search` allows it, and keeps one that fails or else the first.
+    fn plan(&self, number: u32, may_search: &dyn Fn() -> bool) -> Option<Plan> {
+        if let Some(trap) = self.traps.get(number as usize - 1) {
+            return Some(trap.plan.clone());
         }
+        if number.is_multiple_of(HUNT_ONE_IN) {
+            return None;
+        }
+        let plan = |nth| plans::random_plan(self.stage, &self.traps, u64::from(number) * PLANS_PER_RUN + nth);
+        let mut candidates = (0..PLANS_PER_RUN).take_while(|_| may_search()).map(plan);
+        Some(candidates.find(|plan| self.target.is_broken_by(plan, number.into())).unwrap_or_else(|| plan(0)))
     }
 
     fn record(&self, plan: &Plan, number: u32) -> Scenario {
@@ -115,8 +123,13 @@ impl RunSource for RaftRuns<'_> {
         self.traps.len() as u32
     }
 
-    fn check_run(&mut self, number: u32, _is_thorough: bool) -> Result<CheckedRun, String> {
-        check(self.scenario(number))
+    /// The traps go from simple to subtle, but a broken invariant says more than a lack of progress.
+    fn rank(&self, failure: &Failure) -> (FailureKind, usize) {
+        (failure.kind.max(FailureKind::WrongAnswer), failure.run_number as usize)
+    }
+
+    fn check_run(&mut self, number: u32, is_thorough: bool) -> Result<CheckedRun, String> {
+        check(self.scenario(number, &|| is_thorough && self.cache.cost() < BUDGET_PER_RUN * u64::from(number)))
     }
 
     fn shrink_and_replay(
@@ -129,7 +142,11 @@ impl RunSource for RaftRuns<'_> {
         let Some(violation) = verdict.broken else {
             return replay(&Scenario { until: verdict.simulated_until, ..scenario.clone() }, report);
         };
-        let plan = self.plan(number);
+        // The search may have been skipped for this run, and could then find another plan.
+        let plan = [false, true]
+            .into_iter()
+            .filter_map(|searches| self.plan(number, &|| searches))
+            .find(|plan| self.record(plan, number) == *scenario);
         let start = plan.as_ref().map_or_else(|| scenario.clone(), |plan| self.shrink_plan(plan, number, &violation));
         let violation = find_violation(&start)?.unwrap_or(violation);
 

@@ -17,7 +17,7 @@ const END: Time = Time(60_000_000);
 /// The delay of a held message, until it is known when it is released.
 const HELD_FOR: Span = Span(2 * END.0);
 /// Leaves room for the actions that end a run.
-const ACTIONS_MAX: usize = SCRIPT_ACTIONS_MAX / 2;
+const ACTIONS_MAX: usize = SCRIPT_ACTIONS_MAX * 3 / 4;
 
 pub(super) struct ControlledNetwork {
     pub(super) scenario: Scenario<OwnRaftConfig>,

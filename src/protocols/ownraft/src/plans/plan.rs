@@ -21,7 +21,7 @@ pub enum Step {
     /// Separates these servers from the others, in place of any earlier partition. Clients reach all of them.
     Partition(Members),
     Heal,
-    /// Fires a server's election timer.
+    /// Fires a server's election timer. Ends while its requests for votes are in flight.
     TimeOut(ProcessId),
     /// Fires it until the server wins, if it can. Ends while the new leader's first messages are in flight.
     Elect(ProcessId),

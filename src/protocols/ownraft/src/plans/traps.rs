@@ -55,7 +55,7 @@ fn elect() -> Vec<Trap> {
         ]),
         trap("A vote arrives a term late", 3, &[
             side(&[A, B]), TimeOut(A), UntilVotes(B), Hold(B, A),
-            side(&[A]), TimeOut(A), Elect(B), Release,
+            side(&[A, C]), TimeOut(A), side(&[A]), Elect(B), Release,
         ]),
         trap("A second candidate asks after the first has won", 3, &[
             side(&[B, C]), TimeOut(C), Hold(C, B),
@@ -70,6 +70,15 @@ fn elect() -> Vec<Trap> {
             side(&[A, C]), TimeOut(A), Settle,
         ]),
         trap("Four servers are cut in half", 4, &[side(&[A, B]), TimeOut(A), TimeOut(C), Settle]),
+        trap("A request for a vote arrives a term late", 3, &[
+            side(&[A, B]), TimeOut(A), Hold(A, B),
+            side(&[A, C]), TimeOut(C), side(&[C]),
+            side(&[A, C]), Elect(C), Heal, Settle, Release,
+        ]),
+        trap("A leader hears of a later term from a follower", 3, &[
+            Elect(A), Settle, side(&[A]), Elect(B), Settle,
+            Crash(B), Heal,
+        ]),
         trap("Messages arrive from an earlier term", 3, &[
             TimeOut(A), Hold(A, B), UntilVotes(C), Settle, Hold(A, C),
             side(&[A, C]), Elect(C), Heal, Settle, Release,
@@ -85,6 +94,10 @@ fn replicate() -> Vec<Trap> {
         trap("A client asks a follower", 3, &[Elect(A), Settle, Deposit(B), Settle]),
         trap("The first entry is lost, and the second arrives", 3, &[
             Elect(A), Settle, Deposit(A), Lose(A, B), Deposit(A),
+        ]),
+        trap("A follower misses the leader's first messages", 3, &[
+            Elect(A), side(&[A, C]), Deposit(A), Settle,
+            Deposit(A), Heal, Deposit(A),
         ]),
         trap("Only heartbeats reach a follower", 3, &[
             Elect(A), Settle, side(&[A, B]), Deposit(A), Settle,
@@ -125,6 +138,11 @@ fn change_leaders() -> Vec<Trap> {
             Elect(A), Settle, side(&[A]), Deposit(A), Deposit(A), Deposit(A),
             Elect(B), Deposit(B), Settle, side(&[A, C]), Elect(A),
         ]),
+        trap("A long log from an old term asks for votes", 3, &[
+            side(&[B, C]), Elect(B), Deposit(B), Settle,
+            side(&[A, C]), Elect(A),
+        ])
+        .given(&[&[1; 6], &[1], &[1]]),
         trap("A short log is the most up to date", 3, &[Crash(C), Elect(B)])
         .given(&[&[1, 1, 1], &[1, 2], &[1]]),
         trap("A candidate that can't win keeps asking", 3, &[
@@ -146,6 +164,10 @@ fn change_leaders() -> Vec<Trap> {
         .given(&[&[1], &[1], &[1, 1]]),
         trap("A stale entry follows a long matching log", 3, &[side(&[A, B]), Elect(A), Deposit(A), Settle, Elect(B)])
         .given(&[&[1; LONG], &[1; LONG], &[1; LONG + 1]]),
+        trap("A stale entry has a later term than the right one", 3, &[
+            side(&[A, B]), Elect(A), Deposit(A), Settle,
+        ])
+        .given(&[&[1, 1], &[1], &[1, 2]]),
         trap("Figure 7: the followers' logs all differ", 5, &[Elect(A), Settle, Deposit(A)])
         .given(&[
             &[1, 1, 1, 4, 4, 5, 5, 6, 6, 6],
@@ -160,7 +182,7 @@ fn change_leaders() -> Vec<Trap> {
         ])
         .given(&[&[1, 2], &[1, 2], &[1], &[1], &[1, 3]]),
         trap("Figure 8, with more entries than fit in one message", 3, &[
-            side(&[A, B]), Elect(A), Settle, Wait,
+            side(&[A, B]), Elect(A), Deposit(A), Settle, Wait,
             Crash(A), Heal, Elect(C),
         ])
         .given(&[&[1; LONG], &[], &[2]]),
@@ -168,7 +190,7 @@ fn change_leaders() -> Vec<Trap> {
             Elect(A), Settle, side(&[A, B]), Deposit(A), Deposit(A), Settle,
             Deposit(A), Settle, Hold(B, A),
             Elect(C), Deposit(C), Settle, side(&[B]), Settle,
-            Elect(A), side(&[A, C]), Deposit(A), Deposit(A), Settle, Release, Wait,
+            side(&[B, C]), Elect(A), side(&[A, D]), Deposit(A), Deposit(A), Settle, Release, Wait,
         ]),
     ]
 }
@@ -198,6 +220,10 @@ fn restart() -> Vec<Trap> {
             Elect(A), Settle, side(&[A]), Deposit(A), Elect(B), Deposit(B), Settle,
             Heal, UntilLogChanges(A), Restart(A),
         ]),
+        trap("A follower restarts after one entry replaces another", 3, &[
+            Elect(A), Settle, side(&[A]), Deposit(A), Elect(B),
+            Heal, Deposit(B), UntilLogChanges(A), Restart(A),
+        ]),
         trap("All servers restart", 3, &[
             Elect(A), Deposit(A), Settle,
             Restart(A), Restart(B), Restart(C),
@@ -216,6 +242,15 @@ fn serve() -> Vec<Trap> {
         trap("A client reads at a leader that has been replaced", 3, &[
             Elect(A), Deposit(A), Settle, Hold(B, A), side(&[A]),
             Elect(B), Deposit(B), Settle, Read(A), Wait, Release, Wait,
+        ]),
+        trap("A replaced leader still has one follower", 5, &[
+            Elect(A), Deposit(A), Settle, side(&[A, B]),
+            Elect(C), Deposit(C), UntilCommits(C), Wait,
+            Read(A), Duplicate(B, A), Wait, Wait,
+        ]),
+        trap("A second read arrives while the first is waiting", 3, &[
+            Elect(A), Deposit(A), Settle, side(&[A, B]), Read(A), Hold(B, A), side(&[A]),
+            Elect(B), Deposit(B), Settle, Read(A), Release, Wait,
         ]),
         trap("A client reads at a new leader", 3, &[
             Elect(A), Settle, side(&[A, B]), Deposit(A), UntilCommits(A),
