@@ -150,6 +150,9 @@ pub trait RunQueries {
     /// Returns the run up to its frontier as a sequence diagram, if its nodes run scripts.
     fn sequence(&self) -> Option<crate::view::sequence::Sequence>;
 
+    /// Returns the step in which a scripted Raft handles or loses a message, even if that is still to come.
+    fn handler_step(&self, message: sim::MsgId) -> Option<crate::view::sequence::Step>;
+
     /// Returns the liveness goals, with their progress at the cursor.
     #[cfg(not(split))]
     fn liveness_goals(&self) -> Vec<crate::view::LivenessGoal>;

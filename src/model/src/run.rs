@@ -174,6 +174,7 @@ impl<C: AnyConfig> Run<C> {
         #[cfg(not(split))] fn trace_hash(&self) -> u64;
         fn describe_action(&self, action: &Action<Op>) -> String;
         fn sequence(&self) -> Option<crate::view::sequence::Sequence>;
+        fn handler_step(&self, message: sim::MsgId) -> Option<crate::view::sequence::Step>;
         fn metrics(&self) -> Option<Metrics>;
         fn charts(&self) -> Vec<Chart>;
         fn supports(&self, op: &Op) -> bool;

@@ -9,6 +9,7 @@ use crate::chart::Metrics;
 use crate::op::{Epoch, LogIndex};
 use crate::scenario::{Scenario, Scheduled};
 use crate::view::scene::{SceneKind, SceneView};
+use crate::view::sequence::{Sequence, Step};
 use crate::view::{
     Decision, ElectionState, LogCell, OutcomeCounts, QuorumResponse, ReadLease, RowGroup, ServerRequests,
     StoredVersion, Summary,
@@ -61,6 +62,11 @@ pub trait ReplicatedLog<P: Protocol> {
     /// Returns whether servers acknowledge entries before they call fsync.
     fn acks_before_fsync(&self) -> bool {
         false
+    }
+
+    /// Returns whether the picture points out entries and votes that aren't on disk.
+    fn marks_unsynced_state(&self) -> bool {
+        true
     }
 
     /// Returns whether servers keep their votes only in memory.
@@ -244,7 +250,12 @@ pub trait FiguresAndScenes<P: Protocol> {
     }
 
     /// See [`RunQueries::sequence`](crate::playback::RunQueries::sequence).
-    fn sequence(&self, _names: &Names, _timeline: &Timeline<P>) -> Option<crate::view::sequence::Sequence> {
+    fn sequence(&self, _names: &Names, _timeline: &Timeline<P>) -> Option<Sequence> {
+        None
+    }
+
+    /// See [`RunQueries::handler_step`](crate::playback::RunQueries::handler_step).
+    fn handler_step(&self, _names: &Names, _timeline: &Timeline<P>, _message: sim::MsgId) -> Option<Step> {
         None
     }
 

@@ -75,6 +75,11 @@ pub trait ProtocolView: Describe {
         TimerDisplay::Hidden
     }
 
+    /// Shows a timer that a server has set, for a protocol whose settings don't say how long its timers are.
+    fn armed_timer_display(&self, _id: ProcessId, timer: TimerOf<Self>, _world: &World<Self>) -> TimerDisplay {
+        self.timer_display(timer)
+    }
+
     /// Shows a server cheaply enough for every frame, leaving out groups, store, peers and the labels of entries.
     fn brief_server_display(&self, id: ProcessId, state: ServerState<'_, Self>) -> ServerDisplay {
         self.server_display(id, state)

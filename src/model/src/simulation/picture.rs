@@ -72,7 +72,7 @@ impl<P: Narrate> Simulation<P> {
         for armed in world.timers(id) {
             let name = P::timer_name(armed.timer);
             let seen = |max_duration| Some(TimerView { name, set_at: armed.set_at, fires_at: armed.due, max_duration });
-            match protocol.timer_display(armed.timer) {
+            match protocol.armed_timer_display(id, armed.timer, world) {
                 TimerDisplay::RoleChangeTimeout(max_duration) => timer = seen(max_duration),
                 TimerDisplay::Periodic(max_duration) => heartbeat = seen(max_duration),
                 TimerDisplay::Hidden => {}

@@ -180,6 +180,10 @@ impl<P: Narrate> RunQueries for Simulation<P> {
         self.timeline.protocol().figures().scene(kind, &self.names, &self.timeline)
     }
 
+    fn handler_step(&self, message: sim::MsgId) -> Option<crate::view::sequence::Step> {
+        self.timeline.protocol().figures().handler_step(&self.names, &self.timeline, message)
+    }
+
     fn sequence(&self) -> Option<crate::view::sequence::Sequence> {
         self.timeline.protocol().figures().sequence(&self.names, &self.timeline)
     }

@@ -40,6 +40,14 @@ impl<P: Narrate> Simulation<P> {
         replication
     }
 
+    fn synced_state(&self, id: ProcessId) -> ServerState<'_, P> {
+        if self.timeline.protocol().log().marks_unsynced_state() {
+            ServerState::Down(self.timeline.world().disk(id))
+        } else {
+            self.state(id)
+        }
+    }
+
     fn entries(&self, state: ServerState<'_, P>, from: u64, to: u64) -> Vec<LogCell> {
         self.timeline.protocol().log().cells_in_range(state, from, to)
     }
@@ -74,7 +82,7 @@ impl<P: Narrate> Logs for Simulation<P> {
     }
 
     fn slot_on_disk(&self, id: ProcessId, index: u64) -> LogSlot {
-        self.timeline.protocol().log().slot_at(ServerState::Down(self.timeline.world().disk(id)), index)
+        self.timeline.protocol().log().slot_at(self.synced_state(id), index)
     }
 
     fn cells_at(&self, id: ProcessId, index: u64) -> Vec<LogCell> {
@@ -94,7 +102,7 @@ impl<P: Narrate> Logs for Simulation<P> {
     }
 
     fn vote_on_disk(&self, id: ProcessId) -> Option<ProcessId> {
-        self.timeline.protocol().log().election_state(ServerState::Down(self.timeline.world().disk(id))).voted_for
+        self.timeline.protocol().log().election_state(self.synced_state(id)).voted_for
     }
 
     fn probed_index(&self, leader: ProcessId, follower: ProcessId) -> Option<u64> {

@@ -57,6 +57,8 @@ pub enum RoleDetail {
     Learner,
     /// A node like any other, whose role isn't worth naming.
     Generic,
+    /// Its script has failed, so it does nothing more.
+    Stopped,
 }
 
 /// A machine's purpose. It never changes during a run.

@@ -69,7 +69,7 @@ pub struct StateChange {
     pub node: ProcessId,
     /// Its fields, with their values before and after.
     pub fields: Vec<Field>,
-    /// The first lines that the handler ran, in order.
+    /// The lines that the handler ran, in order. The later rounds of a long loop are left out.
     pub lines: Vec<LineStep>,
 }
 

@@ -24,7 +24,12 @@ impl Names {
     }
 
     pub fn of(&self, id: ProcessId) -> &str {
-        self.0.get(id.index()).map_or("?", String::as_str)
+        self.get(id).unwrap_or("?")
+    }
+
+    /// Returns a process's name, if the run has that process.
+    pub fn get(&self, id: ProcessId) -> Option<&str> {
+        self.0.get(id.index()).map(String::as_str)
     }
 
     /// Returns whether a process has this name.

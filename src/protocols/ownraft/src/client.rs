@@ -7,7 +7,7 @@ use model::process::RoleHandler;
 use protocol_scripts::{self as scripts, ScriptsProcess, Service};
 use sim::{Context, Effect, ProcessId};
 
-use crate::message::{Kind, Message};
+use crate::message::Message;
 use crate::{Cluster, Ctx, Note, OwnRaftProcess, Timer};
 
 #[derive(Clone, Debug)]
@@ -25,7 +25,7 @@ impl Client {
     fn step(&mut self, ctx: &mut Ctx<'_>, handle: impl FnOnce(&mut scripts::Client, &mut Context<'_, ScriptsProcess>)) {
         for effect in ctx.run_nested(|nested| handle(&mut self.inner, nested)) {
             match effect {
-                Effect::Send { to, msg } => ctx.send(to, Message { body: msg, kind: Kind::Request, term: 0 }),
+                Effect::Send { to, msg } => ctx.send(to, Message::from_client(msg)),
                 Effect::SetTimer { timer: timer @ scripts::Timer::Retry, after } => {
                     ctx.set_timer(Timer::Other(timer), self.cluster.config.timeout_delay(ctx.clock()) + after);
                 }

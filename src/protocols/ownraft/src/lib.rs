@@ -2,10 +2,13 @@
 //!
 //! Each `server` runs a node of the protocol `scripts`, and after every handler reads five agreed `fields` from it.
 //! They fill Raft's picture, and the `invariants` judge them. Messages and all other state are the script's own.
+//! Each `change` of them goes into the trace, from which `story` picks the few steps that explain a failure.
 //! The attack takes its runs from [`plans`], whose faults follow those fields instead of the clock.
 
+mod change;
 mod client;
 mod config;
+mod disk;
 mod fields;
 mod given;
 mod invariants;
@@ -13,6 +16,7 @@ mod message;
 pub mod plans;
 mod progress;
 mod server;
+mod story;
 mod system;
 mod view;
 mod words;
@@ -22,10 +26,12 @@ use std::sync::Arc;
 
 use model::scenario::ClientConfig;
 use model::view::Role;
-use protocol_scripts::{self as scripts, DiskState};
+use protocol_scripts as scripts;
 use sim::{Context, ProcessId, Protocol};
 
+use self::change::Change;
 use self::client::Client;
+use self::disk::ServerDisk;
 use self::invariants::InvariantMonitor;
 use self::message::Message;
 use self::server::Server;
@@ -75,6 +81,13 @@ pub enum OwnRaftProcess {
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Note {
     Script(scripts::Note),
+    Changed(Change),
+}
+
+impl Note {
+    const fn change(&self) -> Option<&Change> {
+        if let Self::Changed(change) = self { Some(change) } else { None }
+    }
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -102,11 +115,15 @@ impl Protocol for OwnRaft {
         self.cluster.process_count()
     }
 
-    fn boot(&self, id: ProcessId, disk: &DiskState) -> OwnRaftProcess {
+    fn initial_disk(&self, id: ProcessId) -> ServerDisk {
+        ServerDisk::of(id)
+    }
+
+    fn boot(&self, id: ProcessId, disk: &ServerDisk) -> OwnRaftProcess {
         let cluster = Rc::clone(&self.cluster);
         match id.0.checked_sub(cluster.server_count()) {
             Some(position) => OwnRaftProcess::Client(Box::new(Client::new(position, cluster))),
-            None => OwnRaftProcess::Server(Box::new(Server::new(id, cluster, disk))),
+            None => OwnRaftProcess::Server(Box::new(Server::new(id, cluster, &disk.inner))),
         }
     }
 
@@ -140,7 +157,7 @@ fn running_servers(processes: &[Option<OwnRaftProcess>]) -> impl Iterator<Item =
 
 model::impl_process!(
     OwnRaftProcess { Server => server, Client => client }:
-    Msg = Message, Timer = Timer, Disk = DiskState, Note = Note
+    Msg = Message, Timer = Timer, Disk = ServerDisk, Note = Note
 );
 
 model::chunks!(OwnRaft);

@@ -3,6 +3,7 @@
 //! Their format is the script's own, so that part is inferred from the sender's fields and from what it is answering.
 
 use model::view::Role;
+use protocol_raft::LogPosition;
 use protocol_scripts::{self as scripts, Value};
 use sim::ProcessId;
 
@@ -14,13 +15,15 @@ pub struct Message {
     pub(crate) kind: Kind,
     /// The sender's term; 0 for a client.
     pub(crate) term: u64,
+    /// The end of the sender's log.
+    pub(crate) log_end: LogPosition,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub(crate) enum Kind {
     RequestVote,
     Vote,
-    /// The answer to a candidate that doesn't get the vote, or to a leader of an earlier term.
+    /// The answer to a candidate that doesn't get the vote, or to a message of an earlier term.
     Refusal,
     Heartbeat,
     AppendEntries,
@@ -37,6 +40,8 @@ pub(crate) struct Received {
     pub(crate) from: ProcessId,
     pub(crate) kind: Kind,
     pub(crate) term: u64,
+    /// The end of the sender's log.
+    pub(crate) log_end: LogPosition,
 }
 
 impl Kind {
@@ -68,7 +73,24 @@ impl Message {
             scripts::Message::Peer(value) => infer_kind(value, to, sender, received),
             scripts::Message::Request(_) | scripts::Message::Reply(..) => Kind::Reply,
         };
-        Self { body, kind, term: sender.term }
+        Self { body, kind, term: sender.term, log_end: sender.log.last_position() }
+    }
+
+    pub(crate) fn from_client(body: scripts::Message) -> Self {
+        Self { body, kind: Kind::Request, term: 0, log_end: LogPosition::default() }
+    }
+
+    /// Returns the request, the answer, or the argument of `send`.
+    pub(crate) const fn content(&self) -> &Value {
+        let (scripts::Message::Request(value) | scripts::Message::Reply(_, value) | scripts::Message::Peer(value)) =
+            &self.body;
+        value
+    }
+
+    /// Whether it answers a leader with a no, under one of the usual names for that field.
+    pub(crate) fn is_mismatch(&self) -> bool {
+        let is_false = |key| self.content().get(key) == Some(&Value::Bool(false));
+        self.kind == Kind::AppendResponse && ["ok", "success", "accepted"].into_iter().any(is_false)
     }
 }
 
@@ -87,6 +109,11 @@ fn infer_kind(value: &Value, to: ProcessId, sender: &Fields, received: Option<Re
             } else {
                 Kind::AppendResponse
             }
+        }
+        Some(Received { kind: Kind::Vote | Kind::Refusal | Kind::AppendResponse, term, .. })
+            if term < sender.term && !sender.is_leader() =>
+        {
+            Kind::Refusal
         }
         _ => match sender.role {
             Role::Leader if entry_terms(value).next().is_some() => Kind::AppendEntries,

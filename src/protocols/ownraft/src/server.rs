@@ -7,6 +7,7 @@ use model::view::Role;
 use protocol_scripts::{self as scripts, DiskState, Node, ScriptsProcess, Value};
 use sim::{Context, Effect, ProcessId, Span, Time};
 
+use crate::change::{self, Change, Election};
 use crate::fields::{Fields, InvalidField};
 use crate::message::{Message, Received};
 use crate::{Cluster, Ctx, Note, OwnRaftProcess, Timer, given};
@@ -24,6 +25,8 @@ pub struct Server {
     /// The `this` that they were read from.
     fields_source: Value,
     pub(crate) invalid_field: Option<InvalidField>,
+    pub(crate) election: Election,
+    has_started: bool,
     pub(crate) election_timer: Option<ElectionTimer>,
     /// The ids of the requests that its latest step answered.
     pub(crate) answered_ids: Vec<Rc<str>>,
@@ -49,6 +52,8 @@ impl Server {
             fields: Fields::default(),
             fields_source: Value::Unit,
             invalid_field: None,
+            election: Election::default(),
+            has_started: false,
             election_timer: None,
             answered_ids: Vec::new(),
             sent_count: 0,
@@ -61,9 +66,18 @@ impl Server {
         ctx: &mut Ctx<'_>,
         handle: impl FnOnce(&mut Node, &mut Context<'_, ScriptsProcess>),
     ) {
-        let previous_role = self.fields.role;
-        let effects = ctx.run_nested(|nested| handle(&mut self.node, nested));
-        self.read_fields();
+        let (previous_role, was_running) = (self.fields.role, self.node.error.is_none());
+        let mut effects = ctx.run_nested(|nested| handle(&mut self.node, nested));
+        let before = self.read_fields();
+        // *Why?* attributes a message to the last note before it, so the changes go between the handler and its messages.
+        for effect in effects.extract_if(.., |effect| matches!(effect, Effect::Note(_))) {
+            if let Effect::Note(note) = effect {
+                ctx.note(Note::Script(note));
+            }
+        }
+        if was_running {
+            self.note_changes(before.as_ref(), received, ctx);
+        }
         self.answered_ids.clear();
         let mut election_timeout = None;
         for effect in effects {
@@ -75,7 +89,6 @@ impl Server {
                 },
                 Effect::Write(write) => ctx.write(write),
                 Effect::Fsync => ctx.fsync(),
-                Effect::Note(note) => ctx.note(Note::Script(note)),
                 _ => unreachable!("a node has no other effects"),
             }
         }
@@ -91,16 +104,30 @@ impl Server {
         }
     }
 
-    fn read_fields(&mut self) {
+    fn note_changes(&mut self, before: Option<&Fields>, received: Option<Received>, ctx: &mut Ctx<'_>) {
+        let (after, is_start) = (&self.fields, !core::mem::replace(&mut self.has_started, true));
+        let mut note = |change| ctx.note(Note::Changed(change));
+        if self.node.error.is_some() {
+            note(Change::Stops { term: after.term });
+        } else if self.invalid_field.is_none() && is_start {
+            note(Change::Starts { role: after.role, term: after.term, last_index: after.log.last_index() });
+        } else if self.invalid_field.is_none() {
+            change::find_all(self.id, [before.unwrap_or(after), after], received, &mut self.election, &mut note);
+        }
+    }
+
+    /// Returns the fields that it has replaced, if any.
+    fn read_fields(&mut self) -> Option<Fields> {
         let this = &self.node.this;
         if self.node.error.is_some() || core::ptr::eq(this.entries(), self.fields_source.entries()) {
-            return;
+            return None;
         }
         let mut fields = self.fields.clone();
         self.invalid_field = fields.update(this, &self.fields_source, &self.cluster).err();
-        if self.invalid_field.is_none() {
-            (self.fields, self.fields_source) = (fields, this.clone());
-        }
+        self.invalid_field.is_none().then(|| {
+            self.fields_source = this.clone();
+            core::mem::replace(&mut self.fields, fields)
+        })
     }
 
     fn send(&mut self, to: ProcessId, body: scripts::Message, received: Option<Received>, ctx: &mut Ctx<'_>) {
@@ -145,8 +172,8 @@ impl RoleHandler<OwnRaftProcess> for Server {
         });
     }
 
-    fn on_message(&mut self, from: ProcessId, Message { body, kind, term }: Message, ctx: &mut Ctx<'_>) {
-        self.step(Some(Received { from, kind, term }), ctx, |node, ctx| node.on_message(from, body, ctx));
+    fn on_message(&mut self, from: ProcessId, Message { body, kind, term, log_end }: Message, ctx: &mut Ctx<'_>) {
+        self.step(Some(Received { from, kind, term, log_end }), ctx, |node, ctx| node.on_message(from, body, ctx));
     }
 
     fn on_timer(&mut self, timer: Timer, ctx: &mut Ctx<'_>) {

@@ -18,7 +18,7 @@ impl System for OwnRaft {
     const DESCRIPTOR: Descriptor = Descriptor {
         keyword: "ownraft",
         message_kinds: &Kind::NAMES,
-        inspector_row_keys: &["disk", "memory", "error"],
+        inspector_row_keys: &["role", "term", "vote", "log", "commit", "other fields", "error"],
         accepts_admin: false,
         is_plain_store: false,
         ..Raft::DESCRIPTOR

@@ -37,6 +37,7 @@ pub use membership::Membership;
 pub use message::{AppendResult, Message};
 pub use note::Note;
 pub use server::{Role, Server};
+pub use view::{cells, election_causes};
 
 /// The context of a process's step.
 pub type Ctx<'a> = Context<'a, RaftProcess>;

@@ -30,11 +30,13 @@ use sim::{Context, ProcessId, Protocol};
 
 pub use client::Client;
 pub use config::{ScriptsConfig, Source};
-pub use interpreter::{HandlerCache, ScriptError, check_syntax};
+pub use interpreter::{HandlerCache, Input, ScriptError, check_syntax};
 pub use invariants::{InvariantMonitor, NO_ERRORS, Violation};
 pub use node::{DiskState, Handled, Node};
 pub use service::{Request, Service};
 pub use value::Value;
+pub use view::handlers;
+pub use words::{kind_of, quoted};
 
 /// A process's interface to the simulator during one step.
 pub(crate) type Ctx<'a> = Context<'a, ScriptsProcess>;

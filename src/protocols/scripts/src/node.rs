@@ -27,6 +27,12 @@ impl DiskState {
     pub fn initial_this(&self) -> Value {
         Value::map([("disk", self.saved.clone().unwrap_or_else(|| Value::map([])))])
     }
+
+    /// Returns the `this` that `on_start` would leave, unless it fails.
+    pub fn this_after_start(&self, cluster: &Cluster, node: ProcessId) -> Option<Value> {
+        let call = Call { input: Input::Start, this: self.initial_this(), seed: 0 };
+        interpreter::execute(cluster, node, &call, false).this.ok()
+    }
 }
 
 impl Disk for DiskState {
@@ -54,6 +60,21 @@ pub struct Handled {
     pub(crate) result: Value,
     /// The timers that it set.
     pub(crate) timers: Vec<Rc<str>>,
+}
+
+impl Handled {
+    pub const fn input(&self) -> &Input {
+        &self.call.input
+    }
+
+    /// Returns `this` before and after.
+    pub const fn states(&self) -> [&Value; 2] {
+        [&self.call.this, &self.result]
+    }
+
+    pub fn sets_timer(&self, name: &str) -> bool {
+        self.timers.iter().any(|timer| **timer == *name)
+    }
 }
 
 /// A running node.

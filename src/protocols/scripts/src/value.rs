@@ -92,7 +92,7 @@ impl Value {
     }
 
     /// Returns the start of it, for a sentence: `id a1, amount 30`.
-    pub(crate) fn words(&self) -> String {
+    pub fn words(&self) -> String {
         shortened(match self {
             Self::Unit => "nothing".to_owned(),
             Self::List(_) | Self::Map(_) if self.len() == 0 => "empty".to_owned(),

@@ -134,7 +134,7 @@ impl Narrate for Scripts {
 }
 
 /// Returns a value for a sentence, with text in quotes.
-pub(crate) fn quoted(value: &Value) -> String {
+pub fn quoted(value: &Value) -> String {
     match value {
         Value::Text(_) => format!("“{}”", value.words()),
         Value::List(items) if items.is_empty() => "an empty list".to_owned(),
@@ -155,10 +155,14 @@ pub(crate) fn describe_request(request: &Value) -> String {
 
 /// Returns a script's message with its kind first: `prepare (amount 30, id a1)`.
 pub(crate) fn summarize(message: &Value) -> String {
-    let kind = KIND_KEYS.into_iter().find_map(|key| Some((key, message.get(key).filter(|it| it.as_text().is_some())?)));
-    let Some((kind_key, kind)) = kind else { return quoted(message) };
+    let Some((kind_key, kind)) = kind_of(message) else { return quoted(message) };
     match describe_entries(message.entries().iter().filter(|(key, _)| **key != *kind_key)) {
         rest if rest.is_empty() => kind.words(),
         rest => format!("{} ({rest})", kind.words()),
     }
+}
+
+/// Returns the key and the value with which a script's message says what kind it is.
+pub fn kind_of(message: &Value) -> Option<(&'static str, &Value)> {
+    KIND_KEYS.into_iter().find_map(|key| Some((key, message.get(key).filter(|it| it.as_text().is_some())?)))
 }

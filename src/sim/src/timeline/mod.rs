@@ -164,6 +164,14 @@ impl<P: Protocol> Timeline<P> {
         }
     }
 
+    /// Returns the trace as it will be at `to` if the reader does nothing, without moving the cursor or the frontier.
+    pub fn preview_trace(&self, to: Time) -> Trace<P> {
+        let branch = self.branch();
+        let (mut world, mut trace) = (branch.frontier_world.clone(), branch.trace.prefix(branch.trace.len()));
+        while world.run_next(&self.setup, &branch.script, to.min(self.end), &mut trace) {}
+        trace
+    }
+
     /// Applies a reader's action at the cursor, and returns its event. If the cursor is before the frontier, this forks
     /// a new branch and switches to it.
     ///

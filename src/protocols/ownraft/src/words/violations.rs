@@ -25,6 +25,24 @@ pub(super) fn describe_violation(names: &Names, violation: &Violation) -> String
         Evidence::Raft(raft::Violation::LogMatching { position, first, .. }) => {
             format!("{} and {me} both have {}, but their logs differ there or before", names.of(first), entry(position))
         }
+        Evidence::Raft(raft::Violation::ElectionSafety { term, first, second }) => {
+            format!("{} and {} have both become leader of term {term}", names.of(first), names.of(second))
+        }
+        Evidence::Raft(raft::Violation::LeaderAppendOnly { term, previous_last_entry, .. }) => format!(
+            "{me} leads term {term}, but has changed its own log at or before entry {}",
+            previous_last_entry.index
+        ),
+        Evidence::Raft(raft::Violation::LeaderCompleteness { leader, term, missing_entry, committed_by, .. }) => {
+            format!(
+                "{} leads term {term} without {}, which {} has committed",
+                names.of(leader),
+                entry(missing_entry),
+                names.of(committed_by)
+            )
+        }
+        Evidence::Raft(raft::Violation::CommitIndexDecreased { from, to, .. }) => {
+            format!("{me}'s `commit` falls from {from} to {to}")
+        }
         Evidence::Raft(ref violation) => Raft::describe_violation(names, violation),
         Evidence::InvalidField(ref invalid) => describe_invalid_field(me, invalid),
         Evidence::TermNotSaved { before, after } => format!("{me} was in term {before}, and restarts in term {after}"),
@@ -101,10 +119,7 @@ fn describe_invalid_field(me: &str, invalid: &InvalidField) -> String {
         InvalidField::Log(value) => ("log", value, "an array of entries"),
         InvalidField::Commit(value) => ("commit", value, "the number of committed entries, from 0"),
         InvalidField::Entry { index, value } => {
-            return format!(
-                "entry {index} of {me}'s `log` is `{}`, but has to be a map with a `term` above 0",
-                value.literal()
-            );
+            return format!("{me}'s entry {index} is `{}`, but has to be a map with a `term` above 0", value.literal());
         }
         InvalidField::FallingTerm { entry: position, previous_term } => {
             return format!(

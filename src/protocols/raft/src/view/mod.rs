@@ -3,7 +3,9 @@
 //! It reads the servers and never changes them.
 
 pub(super) mod candidacy;
+pub mod cells;
 pub(super) mod configuration;
+pub mod election_causes;
 mod state;
 mod why;
 
@@ -32,7 +34,7 @@ impl ProtocolView for Raft {
     fn server_display(&self, id: ProcessId, state: ServerState<'_, Self>) -> ServerDisplay {
         let brief = self.brief_server_display(id, state);
         let (disk, commit_index) = state::disk(state);
-        let log = state::log_view(&disk.log, commit_index, state::cell_content);
+        let log = cells::log_view(&disk.log, commit_index, &state::cell_content);
         match state {
             ServerState::Up(RaftProcess::Server(server)) => ServerDisplay {
                 inspector_groups: state::groups(server, self.server_count),
@@ -58,7 +60,7 @@ impl ProtocolView for Raft {
             role_detail: state::role_detail(state),
             keeps_log: true,
             epoch: disk.term,
-            log: state::log_view(&disk.log, commit_index, |_| (String::new(), None)),
+            log: cells::log_view(&disk.log, commit_index, &|_| (String::new(), None)),
             inspector_groups: Vec::new(),
             kv_entries: Vec::new(),
             peer_progress: Vec::new(),
@@ -168,16 +170,11 @@ impl ProtocolView for Raft {
 impl ReplicatedLog<Self> for Raft {
     fn cells_in_range(&self, state: ServerState<'_, Self>, from: u64, to: u64) -> Vec<LogCell> {
         let (disk, commit_index) = state::disk(state);
-        state::cells(&disk.log, commit_index, from, to, state::cell_content)
+        cells::in_range(&disk.log, commit_index, from, to, &state::cell_content)
     }
 
     fn slot_at(&self, state: ServerState<'_, Self>, index: u64) -> LogSlot {
-        let log = &state::disk(state).0.log;
-        match log.get(index) {
-            Some(entry) => LogSlot::Entry(entry.term),
-            None if index < log.first_index() => LogSlot::Snapshot,
-            None => LogSlot::Empty,
-        }
+        cells::slot_at(&state::disk(state).0.log, index)
     }
 
     fn election_state(&self, state: ServerState<'_, Self>) -> ElectionState {

@@ -4,14 +4,14 @@ use model::collections::members::Members;
 use model::protocol_view::{STORE_KEYS_MAX, ServerState};
 use model::view::rows::{number, text};
 use model::view::{
-    Assignment, ElectionState, LOG_CELLS_SHOWN, LogCell, LogView, PeerView, Role as ViewRole, RoleDetail, Row,
-    RowGroup, RowValue, StoreEntry,
+    Assignment, ElectionState, PeerView, Role as ViewRole, RoleDetail, Row, RowGroup, RowValue, StoreEntry,
 };
 use model::words::{count_with_noun, describe_outcome, join_with_and};
 use sim::{OpId, ProcessId};
 
+use super::cells::CellContent;
 use crate::server::{FollowerProgress, LeaderState, ReplicationState, Role, Server};
-use crate::{AppendResult, Command, Entry, Log, Membership, Message, PersistentState, Raft, RaftProcess};
+use crate::{AppendResult, Command, Entry, Membership, Message, PersistentState, Raft, RaftProcess};
 
 /// A server's persistent state and its commit index.
 pub(super) fn disk(state: ServerState<'_, Raft>) -> (&PersistentState, u64) {
@@ -119,21 +119,6 @@ pub(super) fn store(server: &Server, retried: bool) -> Vec<StoreEntry> {
 /// The most unapplied entries scanned for pending writes.
 const PENDING_MAX: usize = 64;
 
-/// The tail of a log, with a label for each entry.
-pub(super) fn log_view(log: &Log, commit_index: u64, content: fn(&Entry) -> CellContent) -> LogView {
-    let (first, last) = (log.first_index(), log.last_index());
-    let shown = (last + 1).saturating_sub(LOG_CELLS_SHOWN);
-    LogView {
-        first_index: first,
-        last_index: last,
-        commit_index,
-        cells: cells(log, commit_index, shown, last, content),
-    }
-}
-
-/// An entry's label, and the value that it writes.
-type CellContent = (String, Option<Assignment>);
-
 pub(super) fn cell_content(entry: &Entry) -> CellContent {
     let assignment = if let Command::ClientOp { op, .. } = &*entry.command { Assignment::of(op) } else { None };
     (entry_label(entry), assignment)
@@ -147,26 +132,6 @@ fn entry_label(entry: &Entry) -> String {
         Command::Configuration(membership) if !membership.is_joint() => "learner".to_owned(),
         command => command.to_string(),
     }
-}
-
-pub(super) fn cells(
-    log: &Log,
-    commit_index: u64,
-    from: u64,
-    to: u64,
-    content: fn(&Entry) -> CellContent,
-) -> Vec<LogCell> {
-    let (from, to) = (from.max(log.first_index()), to.min(log.last_index()));
-    let count = usize::try_from((to + 1).saturating_sub(from)).unwrap_or(usize::MAX);
-    let cell = |index, epoch, (label, assignment)| LogCell {
-        index,
-        epoch,
-        label,
-        committed: index <= commit_index,
-        assignment,
-    };
-    let entries = (from..=to).zip(log.entries_from(from, count));
-    entries.map(|(index, entry)| cell(index, entry.term, content(entry))).collect()
 }
 
 pub(super) fn on_disk(disk: &PersistentState) -> RowGroup {

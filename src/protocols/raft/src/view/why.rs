@@ -7,10 +7,11 @@ use model::headline::{Causes, ExplainCauses, KEY_CAUSES_MAX, KeyCauses, Narratio
 use model::past::PastEvents;
 use model::view::CauseLink;
 use model::words::describe_event;
-use sim::{DropReason, EventId, EventKind as Kind, ProcessId, Time, World};
+use sim::{EventId, EventKind as Kind, ProcessId, World};
 
 use super::candidacy::LostElection;
 use super::configuration::membership_at;
+use super::election_causes::{ElectionEvents, votes_and_candidacy, why_heartbeat, why_silent};
 use crate::{Message, Note, Raft, Timer, Violation};
 
 type Event = sim::Event<Raft>;
@@ -197,26 +198,6 @@ fn why_it_could_win(past: &PastEvents<'_, Raft>, campaigns: &Event, who: Process
     Some(votes_and_candidacy(past, campaigns, is_pre_vote, asked))
 }
 
-fn votes_and_candidacy(
-    past: &PastEvents<'_, Raft>,
-    won: &Event,
-    is_vote: impl Fn(&Event) -> bool,
-    is_candidacy: impl Fn(&Event) -> bool,
-) -> Causes {
-    let mut events: Vec<(CauseLink, EventId)> = Vec::new();
-    for event in past.events_before(won.id) {
-        if is_vote(event) {
-            let because = if events.is_empty() { CauseLink::VoteReceived } else { CauseLink::AlsoCausedBy };
-            events.push((because, event.id));
-        } else if is_candidacy(event) {
-            let because = if events.is_empty() { CauseLink::VoteReceived } else { CauseLink::VotesRequestedBy };
-            events.push((because, event.id));
-            return Causes { events, has_deeper_causes: true };
-        }
-    }
-    Causes { events, has_deeper_causes: false }
-}
-
 /// Explains a lost quorum: the first message lost to or from a missing server since one last answered, or else the
 /// fault that stopped one of them.
 fn why_no_quorum(past: &PastEvents<'_, Raft>, steps_down: &Event, who: ProcessId, term: u64, heard: Members) -> Causes {
@@ -245,117 +226,23 @@ fn why_no_quorum(past: &PastEvents<'_, Raft>, steps_down: &Event, who: ProcessId
     stop.map_or_else(Causes::none, |stop| Causes::root_cause(because, stop.id))
 }
 
-/// Traces a heartbeat back to the leader's election.
-fn why_heartbeat(past: &PastEvents<'_, Raft>, fired: &Event, who: ProcessId) -> Causes {
-    let leads =
-        |event: &&Event| event.process == Some(who) && matches!(event.kind, Kind::Noted(Note::BecomesLeader { .. }));
-    let elected = past.events_before(fired.id).find(leads);
-    elected.map_or_else(Causes::none, |event| Causes::root_cause(CauseLink::LeaderSince(event.at), event.id))
-}
-
-/// The interval in which a timer ran.
-struct Silence<'p, 'a> {
-    past: &'p PastEvents<'a, Raft>,
-    fired: &'p Event,
-    /// The timer's owner.
-    who: ProcessId,
-    /// The time it was set.
-    since: Time,
-}
-
-/// Explains why no leader's messages or votes arrived while an election timer ran. Deliberate faults come before random
-/// loss, and faults on single messages before general slowdowns. Failing those, the cause is a failed candidacy, or
-/// else the event that set the timer.
-fn why_silent(past: &PastEvents<'_, Raft>, fired: &Event, who: ProcessId, since: Time) -> Causes {
-    let silence = Silence { past, fired, who, since };
-    let leader = silence.leader();
-    let heard = CauseLink::NothingHeardSince(since);
-    let deliberate = |loss: DropReason, from: ProcessId| match loss {
-        DropReason::CutInFlight | DropReason::SentIntoCut | DropReason::Injected(_) => true,
-        DropReason::ReceiverDown | DropReason::InboxFull => from == who,
-        DropReason::Random | DropReason::NoLink => false,
-    };
-    if let Some(lost) = silence.lost(deliberate) {
-        return Causes::intermediate_cause(heard, lost);
-    }
-    if let Some(stop) = leader.and_then(|leader| past.active_crash_or_pause(leader, fired.id)) {
-        return Causes::root_cause(heard, stop.id);
-    }
-    if let Some(held) = silence.delayed() {
-        return Causes::root_cause(heard, held);
-    }
-    if let Some(lost) = silence.lost(|loss, _| loss == DropReason::Random) {
-        return Causes::root_cause(heard, lost);
-    }
-    if let Some((because, act)) =
-        leader.and_then(|leader| silence.past.slowdown_between(leader, silence.who, silence.fired.id))
-    {
-        return Causes::root_cause(because, act);
-    }
-    match (silence.candidacy(), fired.cause) {
-        (Some(candidacy), _) => Causes::intermediate_cause(CauseLink::AttemptFailed(since), candidacy),
-        (None, Some(set_by)) => Causes::root_cause(CauseLink::TimerSetBy, set_by),
-        (None, None) => Causes::none(),
-    }
-}
-
-impl<'a> Silence<'_, 'a> {
-    /// The last leader the server knew.
-    fn leader(&self) -> Option<ProcessId> {
-        self.past.trace.between(self.fired.at, self.fired.at).find_map(|event| match event.kind {
-            Kind::Noted(Note::StartsElection { last_leader, .. } | Note::StartsPreVote { last_leader, .. })
-                if event.cause == Some(self.fired.id) =>
-            {
-                last_leader
-            }
+impl ElectionEvents for Raft {
+    fn lost_leader(note: &Note) -> Option<ProcessId> {
+        match *note {
+            Note::StartsElection { last_leader, .. } | Note::StartsPreVote { last_leader, .. } => last_leader,
             _ => None,
-        })
+        }
     }
 
-    /// The first message lost in this way that would have kept the server from campaigning: its leader's, a vote
-    /// for it, or its request for one.
-    fn lost(&self, in_this_way: impl Fn(DropReason, ProcessId) -> bool) -> Option<EventId> {
-        let lost = |event: &&Event| match &event.kind {
-            Kind::Dropped { from, to, sent, reason, .. } => {
-                in_this_way(*reason, *from) && self.wants(*sent, *from, *to)
-            }
-            _ => false,
-        };
-        self.past.events_since(self.since, self.fired).find(lost).map(|event| event.id)
-    }
-
-    fn wants(&self, sent: EventId, from: ProcessId, to: ProcessId) -> bool {
-        self.past.sent_message(sent).is_some_and(|message| match message {
+    fn waiting_server(message: &Message, from: ProcessId, to: ProcessId) -> Option<ProcessId> {
+        match message {
             Message::AppendEntries { .. }
             | Message::InstallSnapshot { .. }
             | Message::VoteResponse { .. }
-            | Message::PreVoteResponse { .. } => to == self.who,
-            Message::RequestVote { .. } | Message::RequestPreVote { .. } => from == self.who,
-            _ => false,
-        })
-    }
-
-    /// The first such message that was deliberately delayed.
-    fn delayed(&self) -> Option<EventId> {
-        let held = |event: &&Event| match event.kind {
-            Kind::Delayed { sent, .. } => match self.past.trace.get(sent).map(|sent| (sent.process, &sent.kind)) {
-                Some((Some(from), Kind::Sent { to, .. })) => self.wants(sent, from, *to),
-                _ => false,
-            },
-            _ => false,
-        };
-        self.past.events_since(self.since, self.fired).find(held).map(|event| event.id)
-    }
-
-    /// The server's own candidacy that began when the timer was set, and whose votes were split.
-    fn candidacy(&self) -> Option<EventId> {
-        let root = self.fired.cause?;
-        let asked = |event: &&Event| {
-            let asks = matches!(event.kind, Kind::Noted(Note::StartsElection { .. } | Note::StartsPreVote { .. }));
-            event.cause == Some(root) && asks
-        };
-        let mut step = self.past.trace.between(self.since, self.since).filter(|event| event.id > root);
-        step.find(asked).map(|event| event.id)
+            | Message::PreVoteResponse { .. } => Some(to),
+            Message::RequestVote { .. } | Message::RequestPreVote { .. } => Some(from),
+            _ => None,
+        }
     }
 }
 

@@ -22,8 +22,10 @@ use super::{Call, Execution, Input, Output, Place, ScriptError, errors};
 use crate::{Cluster, ScriptsConfig, Value, client, limits};
 
 /// The most lines and printed texts that are kept of a traced handler.
-const TRACED_LINES: usize = 60;
+const TRACED_LINES: usize = 300;
 const PRINTED_TEXTS: usize = 4;
+/// After this many lines, only those that run for the first time are kept.
+const TRACED_LINES_WITH_REPEATS: usize = 60;
 /// The size of the data that adds one step to a statement, since it is measured and may be copied.
 const DATA_PER_STEP: u32 = 64;
 /// The operations between two measurements of the data. In between, Rhai's own limits bound each value.
@@ -265,7 +267,8 @@ fn note_line(host: &mut Host, context: &EvalContext, at: Position) {
     if line == 0 || core::mem::replace(&mut host.line, line) == line {
         return;
     }
-    if host.is_traced && host.lines.len() < TRACED_LINES {
+    let is_kept = || host.lines.len() < TRACED_LINES_WITH_REPEATS || host.lines.iter().all(|(seen, _)| *seen != line);
+    if host.is_traced && host.lines.len() < TRACED_LINES && is_kept() {
         // In a function that is called on something else, or on nothing, the node's state is out of sight.
         let previous = host.lines.last().map_or(&Value::Unit, |(_, state)| state);
         let seen =

@@ -25,7 +25,7 @@ pub(crate) use lint::warnings;
 
 /// The reason why a handler is called.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub(crate) enum Input {
+pub enum Input {
     Start,
     Request(Value),
     Message(ProcessId, Value),
@@ -73,7 +73,7 @@ pub(crate) struct Execution {
     /// Whether it has called `random` for anything but those.
     is_random: bool,
     pub(crate) steps: u32,
-    /// If it was traced: the first lines that ran, each with the state before it.
+    /// If it was traced: the lines that ran, each with the state before it.
     pub(crate) lines: Vec<(u32, Value)>,
     /// If it was traced: the first texts that it printed.
     pub(crate) printed: Vec<String>,

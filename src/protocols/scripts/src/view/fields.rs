@@ -9,6 +9,8 @@ use crate::value::missing_items;
 const FIELDS_MAX: usize = 12;
 /// The longest map that is shown whole when it changes.
 const WHOLE_MAP_BYTES: usize = 30;
+/// The most items that are shown of a long array that changes.
+const CHANGED_ITEMS_MAX: usize = 3;
 /// The most changes that a sentence tells.
 const CHANGES_LISTED_MAX: usize = 2;
 
@@ -41,9 +43,16 @@ fn compare_maps(before: &Value, after: &Value, is_on_disk: bool) -> Vec<Field> {
     fields
 }
 
-/// Returns two values as a script would write them. Of a long map that has changed, only the changed entries.
+/// Returns two values as a script would write them. Of a long map or array that has changed, only the changed entries.
 fn texts(before: Option<&Value>, after: Option<&Value>) -> [Option<String>; 2] {
     let whole = [before, after].map(|value| value.map(Value::literal));
+    if let (Some(Value::List(old)), Some(Value::List(new))) = (before, after)
+        && old != new
+        && whole.iter().flatten().any(|text| text.ends_with('…'))
+    {
+        let unchanged = old.iter().zip(new.iter()).take_while(|(old, new)| old == new).count();
+        return [old, new].map(|items| Some(items_after(items, unchanged)));
+    }
     let (Some(old @ Value::Map(_)), Some(new @ Value::Map(_))) = (before, after) else { return whole };
     if old == new || whole.iter().flatten().all(|text| text.len() <= WHOLE_MAP_BYTES) {
         return whole;
@@ -62,8 +71,25 @@ fn texts(before: Option<&Value>, after: Option<&Value>) -> [Option<String>; 2] {
     })
 }
 
+/// Returns an array without its unchanged start: `[…4 unchanged, 7, 8, 9, …2 more]`.
+fn items_after(items: &[Value], unchanged: usize) -> String {
+    let left_out = |count: usize, word: &str| (count > 0).then(|| format!("…{count} {word}"));
+    let shown = items[unchanged..].iter().take(CHANGED_ITEMS_MAX).map(brief_item);
+    let more = left_out(items.len().saturating_sub(unchanged + CHANGED_ITEMS_MAX), "more");
+    format!(
+        "[{}]",
+        left_out(unchanged, "unchanged").into_iter().chain(shown).chain(more).collect::<Vec<_>>().join(", ")
+    )
+}
+
+/// Shortens a request within an item to its id, so that the item's other fields aren't cut off.
+fn brief_item(item: &Value) -> String {
+    let Some(id) = item.get("req").and_then(|request| request.get("id")) else { return item.literal() };
+    item.with("req", Value::Unit).literal().replacen("req: ()", &format!("req: #{{id: {}, …}}", id.literal()), 1)
+}
+
 /// Returns a sentence on what a handler has changed, after a space. It tells the disk, or else plain values in memory.
-pub(super) fn describe_changes(before: &Value, after: &Value) -> String {
+pub fn describe_changes(before: &Value, after: &Value) -> String {
     let disk = |this: &Value| this.get("disk").cloned().unwrap_or_default();
     let list_changes = |before: &Value, after: &Value, with_collections: bool| {
         let changes = changed_entries(before, after).filter(|(_, _, after)| with_collections || !after.is_collection());

@@ -2,6 +2,7 @@
 
 mod fields;
 mod folding;
+pub mod handlers;
 mod sequence;
 
 use std::rc::Rc;

@@ -3,15 +3,15 @@
 use std::rc::Rc;
 
 use model::headline::format_span;
-use model::view::sequence::{LineStep, Sequence, StateChange, Step, StepKind, Warning};
+use model::view::sequence::{Sequence, StateChange, Step, StepKind};
 use model::words::{Describe as _, Names, join_with_and};
 use sim::{DropReason, Event, EventId, EventKind, ProcessId, Protocol as _, Span, Trace};
 
 use super::fields::{compare, describe_changes};
 use super::folding::{self, Draft, Importance};
-use crate::interpreter::{self, Input};
+use super::handlers;
+use crate::interpreter::Input;
 use crate::invariants::Violation;
-use crate::limits::NODES;
 use crate::node::Handled;
 use crate::words::{describe_request, id_of, quoted, summarize};
 use crate::{Message, Note, Scripts, Value};
@@ -20,13 +20,8 @@ use crate::{Message, Note, Scripts, Value};
 const LATE: Span = Span::from_millis(100);
 /// A collection on disk is worth a remark from this size on.
 const GROWING_FROM: usize = 3;
-/// A run that lasts this long, at this rate, gets a warning.
-const BUSY_SECONDS: u64 = 20;
-const BUSY_HANDLERS_PER_SECOND: u64 = 90;
-/// Unless each node hears from each sender, and from its timers, less often than this. Those are ordinary heartbeats.
+/// A node that hears from each sender, and from its timers, less often than this only gets ordinary heartbeats.
 const BUSY_INPUTS_PER_SECOND: u64 = 30;
-const BUSY: &str = "a steady flood of timers or messages keeps the nodes busy, which makes the attack slow. \
-    Look for a very short timer, or for messages that answer each other for ever";
 
 type Row = Draft<(ProcessId, Rc<Handled>)>;
 
@@ -79,16 +74,12 @@ pub(super) fn of(protocol: &Scripts, names: &Names, trace: &Trace<Scripts>) -> S
         }
     }
     let growing_field = builder.growing_field();
-    let is_busy = is_busy(&builder.rows);
+    let end = builder.rows.last().map_or(sim::Time::ZERO, |row| row.step.at);
+    let flood = handlers::flood_warning(handlers_of(&builder.rows), end, BUSY_INPUTS_PER_SECOND);
     let mut rows = folding::fold(builder.rows);
     rows.iter_mut().for_each(|row| add_lines(protocol, row));
-    let calls = rows.iter().filter_map(|row| row.handler.as_ref()).map(|(node, handled)| (*node, &handled.call));
-    let mut warnings = interpreter::warnings(&protocol.cluster, calls);
-    if is_busy {
-        warnings.insert(0, Warning { line: 0, message: BUSY.to_owned() });
-    }
     Sequence {
-        warnings,
+        warnings: flood.into_iter().chain(handlers::warnings(&protocol.cluster, handlers_of(&rows))).collect(),
         names: (0..protocol.process_count()).map(|id| names.of(ProcessId(id)).to_owned()).collect(),
         node_count,
         story: folding::story(&rows),
@@ -98,29 +89,15 @@ pub(super) fn of(protocol: &Scripts, names: &Names, trace: &Trace<Scripts>) -> S
     }
 }
 
-fn is_busy(rows: &[Row]) -> bool {
-    let mut counts = [[0; NODES]; NODES];
-    for (node, handled) in rows.iter().filter_map(|row| row.handler.as_ref()) {
-        let sender = if let Input::Message(from, _) = &handled.call.input { from } else { node };
-        counts[node.index()][sender.index()] += 1;
-    }
-    let counts = counts.as_flattened();
-    let seconds = rows.last().map_or(0, |row| row.step.at.0 / 1_000_000);
-    seconds >= BUSY_SECONDS
-        && counts.iter().sum::<u64>() >= BUSY_HANDLERS_PER_SECOND * seconds
-        && counts.iter().any(|&count| count >= BUSY_INPUTS_PER_SECOND * seconds)
-}
-
-/// Runs a row's handler again, to see its lines and what it prints.
 fn add_lines(protocol: &Scripts, row: &mut Row) {
     let (Some((node, handled)), Some(state)) = (&row.handler, &mut row.step.state) else { return };
-    let execution = interpreter::execute(&protocol.cluster, *node, &handled.call, true);
-    let afterwards = execution.lines.iter().skip(1).map(|(_, state)| state).chain([&handled.result]);
-    let line = |((line, before), after): (&(u32, Value), _)| LineStep { line: *line, fields: compare(before, after) };
-    state.lines = execution.lines.iter().zip(afterwards).map(line).collect();
-    if !execution.printed.is_empty() {
-        row.step.sentence += &format!(" It prints `{}`.", execution.printed.join("`, `"));
-    }
+    let (replayed, printed) = handlers::replay(&protocol.cluster, *node, handled);
+    state.lines = replayed.lines;
+    row.step.sentence += &handlers::describe_printed("It", &printed);
+}
+
+fn handlers_of(rows: &[Row]) -> impl Iterator<Item = (ProcessId, &Handled)> {
+    rows.iter().filter_map(|row| row.handler.as_ref()).map(|(node, handled)| (*node, &**handled))
 }
 
 impl Builder<'_> {
@@ -340,7 +317,7 @@ impl Builder<'_> {
     fn add_crash(&mut self, event: &Event<Scripts>, node: ProcessId) {
         let Some(before) = self.states.get(node.index()) else { return };
         self.crashed.push(node);
-        let fields = compare(before, &Value::map([("disk", before.get("disk").cloned().unwrap_or_default())]));
+        let fields = handlers::crash(node, before).fields;
         let lost: Vec<_> = fields.iter().filter(|it| it.has_changed).map(|it| format!("`{}`", it.name)).collect();
         let timers = self.timers.extract_if(.., |(of, _)| *of == node).map(|(_, name)| quoted(&Value::Text(name)));
         let mut sentence = match &lost[..] {

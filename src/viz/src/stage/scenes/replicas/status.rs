@@ -119,10 +119,13 @@ impl ReplicaScene {
 
     /// Whether a server's disk was wiped after its latest crash.
     pub(super) fn was_wiped(&self, node: &NodeView) -> bool {
+        self.latest_crash_or_wipe(node) == Some(MarkKind::Wipe)
+    }
+
+    fn latest_crash_or_wipe(&self, node: &NodeView) -> Option<MarkKind> {
         let past = self.snapshot.overview.marks.iter().filter(|mark| mark.event.at <= self.snapshot.view.at);
         let mut own = past.filter(|mark| mark.event.process == Some(node.id));
-        own.rfind(|mark| matches!(mark.kind, MarkKind::Wipe | MarkKind::Crash))
-            .is_some_and(|mark| mark.kind == MarkKind::Wipe)
+        own.rfind(|mark| matches!(mark.kind, MarkKind::Wipe | MarkKind::Crash)).map(|mark| mark.kind)
     }
 
     /// Whether a server has stored no entry since its disk was wiped.
@@ -154,7 +157,7 @@ impl ReplicaScene {
             _ if self.is_unstarted(node) && !self.snapshot.is_voter(node.id) => {
                 (String::new(), "isn’t running".to_owned(), ", and isn’t a member".to_owned())
             }
-            _ if node.status == Status::Down => Default::default(),
+            _ if node.status == Status::Down || node.role_detail == Some(RoleDetail::Stopped) => Default::default(),
             _ if let Some(values) = &self.values => {
                 let own = &values.replicas[node.id.index()];
                 let words = own.description.clone();
@@ -268,6 +271,7 @@ impl ReplicaScene {
             _ => (strong, plain, extra),
         };
         let fault = match node.status {
+            _ if node.role_detail == Some(RoleDetail::Stopped) => "has stopped, its script failed".to_owned(),
             Status::Down if self.is_unstarted(node) => {
                 if self.snapshot.is_voter(node.id) { "is a voter, but never ran" } else { "" }.to_owned()
             }
@@ -283,9 +287,12 @@ impl ReplicaScene {
             Status::Up if let Some(Decision::VotedTwice(first, second)) = replica.decision => {
                 ["voted twice: ", name(first), ", then ", name(second)].concat()
             }
-            Status::Up if let Some(Decision::ForgotVote(id)) = replica.decision => {
-                [if is_short { "" } else { "restarted and " }, "forgot its vote for ", name(id)].concat()
-            }
+            Status::Up if let Some(Decision::ForgotVote(id)) = replica.decision => [
+                if is_short || self.latest_crash_or_wipe(node).is_none() { "" } else { "restarted and " },
+                "forgot its vote for ",
+                name(id),
+            ]
+            .concat(),
             Status::Up if let Some([old, new]) = old_and_new_leader_obeyed_by(&self.snapshot, node, replica) => {
                 ["obeys both ", name(old), " and ", name(new)].concat()
             }

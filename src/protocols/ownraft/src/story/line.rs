@@ -1,0 +1,138 @@
+//! A line of the story, which can stand for the same thing at several servers.
+
+use model::collections::members::Members;
+use model::view::sequence::{StateChange, Step, StepKind};
+use model::words::{Describe as _, count_with_noun};
+use protocol_scripts::{Handled, handlers};
+use sim::{DropReason, ProcessId, Time};
+
+use super::turn::{Envelope, Turn};
+use super::{Event, Run};
+use crate::OwnRaft;
+use crate::invariants::Invariant;
+
+/// A longer story loses its minor lines.
+const LINES_WANTED: usize = 10;
+/// A longer story loses its middle.
+const LINES_MAX: usize = 24;
+const OPENING_LINES: usize = 7;
+
+pub(super) struct Line<'a> {
+    pub(super) at: Time,
+    pub(super) kind: StepKind,
+    /// The sentence is this, the names of `subjects`, and an ending.
+    pub(super) opening: String,
+    pub(super) subjects: Members,
+    /// For one subject, and for several.
+    pub(super) endings: [String; 2],
+    /// The step shows the last of them.
+    pub(super) handlers: Vec<(ProcessId, &'a Handled)>,
+    pub(super) crash: Option<StateChange>,
+    pub(super) is_minor: bool,
+    pub(super) is_violation: bool,
+}
+
+impl<'a> Line<'a> {
+    pub(super) fn remark(at: Time, opening: String) -> Self {
+        Self {
+            at,
+            kind: StepKind::Remark,
+            opening,
+            subjects: Members::EMPTY,
+            endings: Default::default(),
+            handlers: Vec::new(),
+            crash: None,
+            is_minor: false,
+            is_violation: false,
+        }
+    }
+
+    pub(super) fn omission(at: Time, sentence: String) -> Self {
+        Self { kind: StepKind::Omission, ..Self::remark(at, sentence) }
+    }
+
+    pub(super) fn of_turn(turn: &Turn<'a>, opening: String) -> Self {
+        Self {
+            kind: turn.step_kind(),
+            handlers: turn.handler().into_iter().collect(),
+            ..Self::remark(turn.root.at, opening)
+        }
+    }
+
+    pub(super) fn about(self, subject: ProcessId, endings: [impl Into<String>; 2]) -> Self {
+        Self { subjects: Members::EMPTY.with(subject), endings: endings.map(Into::into), ..self }
+    }
+
+    /// A client has no handler, so its line shows the one that sent the reply.
+    pub(super) fn in_detail(turn: &Turn<'a>) -> Self {
+        let mut line = Self::of_turn(turn, turn.describe_in_detail());
+        if turn.who.0 >= turn.run.cluster.server_count()
+            && let Some(sender) = turn.sender()
+        {
+            line.handlers.extend(sender.handler());
+        }
+        if let Some(violation) = turn.violation {
+            let facts = OwnRaft::describe_violation(turn.run.names, violation);
+            line.is_violation = true;
+            line.opening += &match violation.invariant {
+                Invariant::NoErrors => format!(" {facts}."),
+                invariant => format!(" That breaks “{}”: {facts}.", OwnRaft::INVARIANTS[invariant as usize].0),
+            };
+        }
+        line
+    }
+
+    pub(super) fn of_loss(run: Run<'_>, event: &Event, lost: Envelope<'_>, reason: DropReason) -> Self {
+        let ending = match reason {
+            DropReason::ReceiverDown => format!(" is lost, because {} is down.", run.names.of(lost.to)),
+            DropReason::CutInFlight | DropReason::SentIntoCut => " is lost, because the link is cut.".to_owned(),
+            _ => " is lost.".to_owned(),
+        };
+        Self { kind: StepKind::Loss(lost.from, lost.to), ..Self::of_message(run, event, lost, &ending) }
+    }
+
+    pub(super) fn of_message(run: Run<'_>, event: &Event, envelope: Envelope<'_>, ending: &str) -> Self {
+        Self::remark(event.at, envelope.name(run) + " to ").about(envelope.to, [ending; 2])
+    }
+
+    /// Whether two lines differ only in their subjects.
+    pub(super) fn is_like(&self, other: &Self) -> bool {
+        (&self.opening, &self.endings) == (&other.opening, &other.endings)
+    }
+
+    pub(super) fn into_step(self, run: Run<'_>) -> Step {
+        let subjects: Vec<_> = self.subjects.iter().collect();
+        let (mut sentence, mut state) = (self.opening, self.crash);
+        if !subjects.is_empty() {
+            sentence = sentence + &run.names.join_with_and(&subjects) + &self.endings[usize::from(subjects.len() > 1)];
+        }
+        for (node, handled) in self.handlers {
+            let (replayed, printed) = handlers::replay(&run.cluster.scripts, node, handled);
+            sentence += &handlers::describe_printed(run.names.of(node), &printed);
+            state = Some(replayed);
+        }
+        Step {
+            at: self.at,
+            kind: self.kind,
+            label: String::new(),
+            sentence,
+            request: None,
+            is_violation: self.is_violation,
+            state,
+        }
+    }
+}
+
+/// Drops minor lines, oldest first, and then the middle of a story that is still too long.
+pub(super) fn shorten(lines: &mut Vec<Line<'_>>) {
+    let excess = lines.len().saturating_sub(LINES_WANTED);
+    lines.extract_if(.., |line| line.is_minor).take(excess).for_each(drop);
+    if lines.len() > LINES_MAX {
+        let count = lines.len() - LINES_MAX + 1;
+        let omission = Line::omission(
+            lines[OPENING_LINES].at,
+            format!("{} are left out here.", count_with_noun(count as u64, "step")),
+        );
+        lines.splice(OPENING_LINES..OPENING_LINES + count, [omission]);
+    }
+}

@@ -1,0 +1,188 @@
+//! Picks the turns and faults that matter, and merges those that are alike.
+
+use model::view::sequence::StepKind;
+use model::words::join_with_and;
+use protocol_raft::InitialDisk;
+use protocol_scripts::handlers;
+use sim::{DropReason, EventKind, Time};
+
+use super::line::Line;
+use super::network::Network;
+use super::turn::{Envelope, Turn};
+use super::{Event, Run};
+use crate::change::Change;
+use crate::message::Kind;
+use crate::server::ELECTION_TIMER;
+use crate::words::changes::starting_state;
+
+/// The most turns that get a line only because they print something.
+const PRINTING_TURNS_MAX: usize = 4;
+/// More entries of one term than this are counted rather than listed.
+const LISTED_ENTRIES_MAX: usize = 4;
+
+/// `samples` are the turns to search for printed texts.
+pub(super) fn lines<'a>(run: Run<'a>, turns: &[Turn<'a>], samples: &[&Turn<'a>]) -> Vec<Line<'a>> {
+    let prints = |turn: &Turn| {
+        turn.handled.is_some_and(|handled| !handlers::printed(&run.cluster.scripts, turn.who, handled).is_empty())
+    };
+    let can_print = run.cluster.config.source.0.contains("print");
+    let printing = samples.iter().filter(|turn| {
+        can_print && turn.violation.is_none() && turn_line(turn).is_none_or(|line| line.is_minor) && prints(turn)
+    });
+    let printing: Vec<_> = printing.take(PRINTING_TURNS_MAX).map(|turn| turn.root.id).collect();
+
+    let mut lines: Vec<Line> = describe_given(run).map(|text| Line::remark(Time::ZERO, text)).into_iter().collect();
+    let (mut network, mut turn_count) = (Network::new(run), 0);
+    for event in run.trace.iter().take_while(|event| !matches!(event.kind, EventKind::Violated(_))) {
+        let line = match turns.get(turn_count).filter(|turn| turn.root.id == event.id) {
+            Some(turn) => {
+                turn_count += 1;
+                if turn.violation.is_some() || printing.contains(&event.id) {
+                    Some(Line::in_detail(turn))
+                } else {
+                    turn_line(turn)
+                }
+            }
+            None => network
+                .follow(event)
+                .map(|text| Line::remark(event.at, text))
+                .or_else(|| fault_line(run, event, &network, &turns[..turn_count])),
+        };
+        if let Some(line) = line {
+            add(&mut lines, line);
+        }
+    }
+    lines
+}
+
+/// Merges a line into one like it, unless something that matters has happened in between.
+fn add<'a>(lines: &mut Vec<Line<'a>>, line: Line<'a>) {
+    let is_loss = |line: &Line| matches!(line.kind, StepKind::Loss(..));
+    let is_between = |other: &Line| {
+        let is_concurrent = other.at == line.at && other.subjects.intersection(line.subjects).is_empty();
+        !(is_concurrent || is_loss(other) && is_loss(&line))
+    };
+    let nearest = lines.iter_mut().rfind(|other| other.is_like(&line) || is_between(other));
+    match nearest.filter(|other| other.is_like(&line)) {
+        Some(other) if other.subjects.union(line.subjects) != other.subjects => {
+            other.subjects = other.subjects.union(line.subjects);
+            other.handlers.extend(line.handlers);
+            other.crash = line.crash;
+            if !is_loss(other) {
+                (other.at, other.kind) = (line.at, line.kind);
+            }
+        }
+        Some(_) if is_loss(&line) || line.is_minor => {}
+        _ => lines.push(line),
+    }
+}
+
+fn turn_line<'a>(turn: &Turn<'a>) -> Option<Line<'a>> {
+    let (run, who) = (turn.run, turn.who);
+    if let [&Change::Starts { role, term, last_index }] = turn.changes[..] {
+        let endings =
+            ["restarts", "restart"].map(|verb| format!(" {verb} {}.", starting_state(role, term, last_index)));
+        return matches!(turn.root.kind, EventKind::Restarted { .. })
+            .then(|| Line::of_turn(turn, String::new()).about(who, endings));
+    }
+    let [one, several] = [false, true]
+        .map(|is_plural| Some(turn.predicates(is_plural)).filter(|all| !all.is_empty()).map(|all| join_with_and(&all)));
+    let is_unlogged_request = turn.received_kind() == Some(Kind::Request) && turn.changes.is_empty();
+    if let Some(received) = turn.received
+        && let Some(manner) = turn.irregularity().or_else(|| is_unlogged_request.then(String::new))
+    {
+        let is_minor = manner.is_empty() && one.is_none();
+        let endings = [("it", one), ("they", several)].map(|(pronoun, effects)| match effects {
+            Some(effects) => format!("{manner}: {pronoun} {effects}."),
+            None if is_minor => {
+                format!(", but {pronoun} {} append it.", if pronoun == "it" { "doesn't" } else { "don't" })
+            }
+            None => format!("{manner}."),
+        });
+        return Some(Line { is_minor, ..Line::of_turn(turn, received.name(run) + " reaches ").about(who, endings) });
+    }
+    let Some((one, several)) = one.zip(several) else { return mismatch_line(turn) };
+    let endings = match turn.timer() {
+        Some(ELECTION_TIMER) => [format!("'s election timer fires: it {one}."), format!(" time out: they {several}.")],
+        _ => [one, several].map(|effects| format!(" {effects}.")),
+    };
+    let is_routine = |change: &&Change| {
+        matches!(
+            change,
+            Change::EntersTerm { .. }
+                | Change::Follows { .. }
+                | Change::StepsDown { was_leader: false, .. }
+                | Change::Commits { is_leader: false, .. }
+        )
+    };
+    let is_minor = turn.changes.iter().all(is_routine) && turn.sent.iter().all(|sent| sent.message.kind != Kind::Reply);
+    Some(Line { is_minor, ..Line::of_turn(turn, String::new()).about(who, endings) })
+}
+
+fn mismatch_line<'a>(turn: &Turn<'a>) -> Option<Line<'a>> {
+    let rejected = turn.received.filter(|_| turn.sent.iter().any(|sent| sent.message.is_mismatch()))?;
+    let endings = ["rejects", "reject"].map(|verb| format!(" {verb} {}.", rejected.name(turn.run)));
+    Some(Line { is_minor: true, ..Line::of_turn(turn, String::new()).about(turn.who, endings) })
+}
+
+fn fault_line<'a>(run: Run<'a>, event: &Event, network: &Network<'_>, earlier: &[Turn<'a>]) -> Option<Line<'a>> {
+    let about_process = |endings: [&str; 2]| Some(Line::remark(event.at, String::new()).about(event.process?, endings));
+    let remark = |text: &str| Some(Line::remark(event.at, text.to_owned()));
+    match event.kind {
+        EventKind::Crashed { .. } => {
+            let who = event.process?;
+            let latest = earlier.iter().filter_map(Turn::handler).rfind(|(node, _)| *node == who);
+            let crash = latest.map(|(_, handled)| handlers::crash(who, handled.states()[1]));
+            Some(Line { kind: StepKind::Crash(who), crash, ..about_process([" crashes.", " crash."])? })
+        }
+        EventKind::Dropped {
+            from, to, sent, reason: reason @ (DropReason::Injected(_) | DropReason::Random), ..
+        } if !network.counts_as_cut(from, to) => {
+            let lost = Envelope::of(run, sent)?;
+            let is_minor =
+                reason == DropReason::Random || matches!(lost.message.kind, Kind::Heartbeat | Kind::AppendResponse);
+            Some(Line { is_minor, ..Line::of_loss(run, event, lost, reason) })
+        }
+        EventKind::Delayed { id, sent, .. } => {
+            let delayed = Envelope::of(run, sent)?;
+            let is_original = matches!(delayed.sending.kind, EventKind::Sent { id: original, .. } if original == id);
+            Some(Line::of_message(
+                run,
+                event,
+                delayed,
+                if is_original { " is delayed." } else { " is duplicated, and the copy is delayed." },
+            ))
+        }
+        EventKind::Paused { .. } => about_process([" is paused.", " are paused."]),
+        EventKind::Resumed { .. } => about_process([" resumes.", " resume."]),
+        EventKind::Wiped { .. } => about_process([" loses its disk.", " lose their disks."]),
+        EventKind::FsyncSet { is_lying: true, .. } => {
+            about_process([" stops syncing its disk.", " stop syncing their disks."])
+        }
+        EventKind::Slowed { ms_per_input: 1.., .. } => about_process([" slows down.", " slow down."]),
+        EventKind::Shaped { change: Some(_), .. } => remark("The network degrades."),
+        EventKind::Shaped { change: None, .. } => remark("The network recovers."),
+        EventKind::Halted(limit) => remark(&format!("The run stops here: {limit}.")),
+        _ => None,
+    }
+}
+
+fn describe_given(run: Run<'_>) -> Option<String> {
+    let given = &run.cluster.config.given;
+    let term = given.iter().map(|disk| disk.term).max()?;
+    let describe = |disk: &InitialDisk| {
+        let holders: Vec<_> = given
+            .iter()
+            .filter(|other| other.log_entry_terms == disk.log_entry_terms)
+            .map(|other| other.server)
+            .collect();
+        let terms = disk.log_entry_terms.chunk_by(u64::eq).flat_map(|same| match same.len() {
+            count @ ..=LISTED_ENTRIES_MAX => vec![same[0].to_string(); count],
+            count => vec![format!("{} ({count} times)", same[0])],
+        });
+        (holders[0] == disk.server)
+            .then(|| format!("`[{}]` at {}", terms.collect::<Vec<_>>().join(", "), run.names.join_with_and(&holders)))
+    };
+    let logs: Vec<_> = given.iter().filter_map(describe).collect();
+    Some(format!("The run starts in term {term}, with log entries of these terms: {}.", logs.join("; ")))
+}

@@ -1,0 +1,103 @@
+//! Ends the story of a cluster that never recovers with one round of the exchange that it is stuck in.
+
+use model::headline::format_span;
+use model::words::Describe as _;
+use sim::{EventKind, ProcessId, Span, Time, Timeline, World};
+
+use super::Run;
+use super::line::Line;
+use super::turn::Turn;
+use crate::change::Change;
+use crate::message::Kind;
+use crate::progress::{Stall, find_stall};
+use crate::server::ELECTION_TIMER;
+use crate::{OwnRaft, PROGRESS, running_servers};
+
+/// The lines that are kept after the last action.
+const LINES_AFTER_ACTIONS: usize = 4;
+/// The round begins at least this long before the end, so that it is complete.
+const ROUND_TIME: Span = Span::from_millis(500);
+/// The most turns in a chain of messages and answers.
+const CHAIN_MAX: usize = 3;
+/// A cluster isn't stuck if an action or an answer is this recent.
+const STUCK_AFTER: Span = Span::from_secs(2);
+
+pub(super) fn add_ending<'a>(
+    run: Run<'a>,
+    timeline: &Timeline<OwnRaft>,
+    turns: &[Turn<'a>],
+    lines: &mut Vec<Line<'a>>,
+) {
+    let (world, end) = (timeline.frontier_world(), timeline.end());
+    let last_action = timeline.script().last().map_or(Time::ZERO, |scheduled| scheduled.at);
+    let is_serving =
+        run.trace.between(end - STUCK_AFTER, end).any(|event| matches!(event.kind, EventKind::Completed { .. }));
+    if world.now() < end || end.since(last_action) < STUCK_AFTER || is_serving {
+        return;
+    }
+    let Some((stall, facts)) = find_stall(world).zip(OwnRaft::describe_unanswered(run.names, world)) else { return };
+
+    lines.truncate(lines.partition_point(|line| line.at <= last_action) + LINES_AFTER_ACTIONS);
+    let shown_until = lines.last().map_or(Time::ZERO, |line| line.at);
+    let round = find_round(&stall, world, turns);
+    if let Some(at) = round.first().map(|turn| turn.root.at).filter(|at| at.since(shown_until) >= STUCK_AFTER) {
+        lines.push(Line::omission(
+            at,
+            format!("{} later, the cluster is still stuck.", format_span(at.since(shown_until))),
+        ));
+    }
+    for turn in round {
+        lines.retain(|line| (line.at, line.kind) != (turn.root.at, turn.step_kind()) || line.handlers.len() > 1);
+        lines.insert(lines.partition_point(|line| line.at <= turn.root.at), Line::in_detail(turn));
+    }
+    lines.push(Line { is_violation: true, ..Line::remark(end, format!("{facts}. That breaks “{PROGRESS}”.")) });
+}
+
+fn find_round<'t, 'a>(stall: &Stall, world: &World<OwnRaft>, turns: &'t [Turn<'a>]) -> Vec<&'t Turn<'a>> {
+    let latest = |until: Time, is_match: &dyn Fn(&Turn) -> bool| {
+        turns.iter().rfind(|turn| turn.root.at <= until && is_match(turn))
+    };
+    let until = world.now() - ROUND_TIME;
+    let is_from = |turn: &Turn, sender| turn.received.is_some_and(|received| received.from == sender);
+    let exchange =
+        |leader, follower| chain(turns, latest(until, &|turn| turn.who == follower && is_from(turn, leader)));
+    match *stall {
+        Stall::NotFollowing { server, leader, .. } | Stall::Behind { server, leader, .. } => exchange(leader, server),
+        Stall::Unanswered { client, leader, .. } => {
+            let request = latest(until - ROUND_TIME, &|turn| turn.who == leader && is_from(turn, client));
+            let mut round: Vec<_> = request.into_iter().collect();
+            round.extend(furthest_behind(world, leader).into_iter().flat_map(|follower| exchange(leader, follower)));
+            round
+        }
+        Stall::NoLeader { .. } | Stall::Unstable { .. } => {
+            let campaign =
+                latest(until, &|turn| turn.changes.iter().any(|change| matches!(change, Change::Campaigns { .. })));
+            let Some(timeout) = campaign.or_else(|| latest(until, &|turn| turn.timer() == Some(ELECTION_TIMER))) else {
+                return Vec::new();
+            };
+            // A leader's last message shows why it didn't keep the server from timing out.
+            let heartbeat = latest(timeout.root.at, &|turn| {
+                turn.who == timeout.who && matches!(turn.received_kind(), Some(Kind::Heartbeat | Kind::AppendEntries))
+            });
+            heartbeat
+                .filter(|turn| timeout.root.at.since(turn.root.at) < STUCK_AFTER)
+                .into_iter()
+                .chain(chain(turns, Some(timeout)))
+                .collect()
+        }
+    }
+}
+
+/// Follows a turn to the first one that handles a message of it, and so on.
+fn chain<'t, 'a>(turns: &'t [Turn<'a>], first: Option<&'t Turn<'a>>) -> Vec<&'t Turn<'a>> {
+    let next = |previous: &&Turn| {
+        turns.iter().find(|turn| turn.received.is_some_and(|received| received.sending.cause == Some(previous.root.id)))
+    };
+    core::iter::successors(first, next).take(CHAIN_MAX).collect()
+}
+
+fn furthest_behind(world: &World<OwnRaft>, leader: ProcessId) -> Option<ProcessId> {
+    let log = &world.process(leader)?.server()?.fields.log;
+    let followers = running_servers(world.processes()).filter(|server| server.id != leader);
+    followers.min_by_key(|server| server.fields.log.first_differing_index(log)).map(|server| server.id)
+}

@@ -1,0 +1,211 @@
+//! One input of a process with all its effects, read from the trace and put into words.
+
+use core::mem::discriminant;
+
+use model::headline::format_span;
+use model::view::sequence::StepKind;
+use model::words::join_with_and;
+use protocol_scripts::{self as scripts, Handled, Input, Value, handlers, quoted};
+use sim::{EventId, EventKind, ProcessId, Span};
+
+use super::{Event, Run};
+use crate::Note;
+use crate::change::Change;
+use crate::invariants::Violation;
+use crate::message::{Kind, Message};
+use crate::server::{ELECTION_TIMER, HEARTBEAT_TIMER};
+use crate::words::{changes, messages};
+
+/// The most different messages that a sentence quotes.
+const QUOTED_MESSAGES_MAX: usize = 2;
+
+pub(super) struct Turn<'a> {
+    pub(super) run: Run<'a>,
+    /// The start, the delivery or the timer.
+    pub(super) root: &'a Event,
+    pub(super) who: ProcessId,
+    pub(super) received: Option<Envelope<'a>>,
+    /// `None` for a client, and for a server that has stopped.
+    pub(super) handled: Option<&'a Handled>,
+    pub(super) changes: Vec<&'a Change>,
+    pub(super) sent: Vec<Envelope<'a>>,
+    pub(super) violation: Option<&'a Violation>,
+}
+
+/// A message with its route.
+#[derive(Clone, Copy)]
+pub(super) struct Envelope<'a> {
+    pub(super) sending: &'a Event,
+    pub(super) from: ProcessId,
+    pub(super) to: ProcessId,
+    pub(super) message: &'a Message,
+}
+
+impl<'a> Envelope<'a> {
+    pub(super) fn of(run: Run<'a>, sent: EventId) -> Option<Self> {
+        let sending = run.trace.get(sent)?;
+        let EventKind::Sent { to, ref message, .. } = sending.kind else { return None };
+        Some(Self { sending, from: sending.process?, to, message })
+    }
+
+    /// Returns its name in Raft's terms: `B's vote`.
+    pub(super) fn name(self, run: Run<'_>) -> String {
+        format!("{}'s {}", run.names.of(self.from), messages::noun(self.message))
+    }
+
+    fn quote(self) -> String {
+        format!("`{}`", messages::summarize(self.message.content()))
+    }
+}
+
+impl<'a> Turn<'a> {
+    /// Returns the turn that begins with an event, if one does.
+    pub(super) fn of(run: Run<'a>, root: &'a Event) -> Option<Self> {
+        let who = root.process.filter(|_| is_root(root))?;
+        let received = if let EventKind::Delivered { sent, .. } = root.kind { Envelope::of(run, sent) } else { None };
+        let mut turn =
+            Self { run, root, who, received, handled: None, changes: Vec::new(), sent: Vec::new(), violation: None };
+        for event in run.trace.since(root.id.0 as usize + 1).take_while(|event| !is_root(event)) {
+            match &event.kind {
+                EventKind::Noted(Note::Script(scripts::Note::Handled(handled))) => turn.handled = Some(handled),
+                EventKind::Noted(Note::Changed(change)) => turn.changes.push(change),
+                EventKind::Sent { .. } => turn.sent.extend(Envelope::of(run, event.id)),
+                EventKind::Violated(violation) => turn.violation = Some(violation),
+                _ => {}
+            }
+        }
+        Some(turn)
+    }
+
+    /// Returns the turn that sent its message.
+    pub(super) fn sender(&self) -> Option<Self> {
+        Self::of(self.run, self.run.trace.get(self.received?.sending.cause?)?)
+    }
+
+    pub(super) fn handler(&self) -> Option<(ProcessId, &'a Handled)> {
+        Some((self.who, self.handled?))
+    }
+
+    pub(super) fn received_kind(&self) -> Option<Kind> {
+        Some(self.received?.message.kind)
+    }
+
+    pub(super) fn step_kind(&self) -> StepKind {
+        self.received.map_or(StepKind::Local(self.who), |received| StepKind::Delivery(received.from, self.who))
+    }
+
+    pub(super) fn timer(&self) -> Option<&'a str> {
+        if let Input::Timer(name) = self.handled?.input() { Some(name) } else { None }
+    }
+
+    /// Whether two turns are likely to have run the same lines.
+    pub(super) fn resembles(&self, other: &Self) -> bool {
+        let [own, others] = [self, other].map(|turn| {
+            let kind = |envelope: &Envelope| (envelope.message.kind, envelope.message.is_mismatch());
+            (turn.timer(), turn.received.as_ref().map(kind), turn.sent.first().map(kind))
+        });
+        own == others
+            && self.changes.iter().copied().map(discriminant).eq(other.changes.iter().copied().map(discriminant))
+    }
+
+    /// Says how its message arrives, after a space, if it is late or a duplicate.
+    pub(super) fn irregularity(&self) -> Option<String> {
+        let (EventKind::Sent { id: original, due, .. }, EventKind::Delivered { id, .. }) =
+            (&self.received?.sending.kind, &self.root.kind)
+        else {
+            return None;
+        };
+        let delay = self.root.at.since(*due);
+        let late = (delay > Span::ZERO).then(|| format!(" {} late", format_span(delay)));
+        if id == original { late } else { Some(" as a duplicate".to_owned()) }
+    }
+
+    /// Describes its input in the script's own words, as a clause.
+    pub(super) fn describe_input(&self) -> String {
+        let (me, manner) = (self.run.names.of(self.who), self.irregularity().unwrap_or_default());
+        match (self.received, self.handled.map(Handled::input)) {
+            (Some(request), _) if request.message.kind == Kind::Request => {
+                format!("{me} gets {}{manner}", request.name(self.run))
+            }
+            (Some(received), _) => {
+                format!("{me} gets {} from {}{manner}", received.quote(), self.run.names.of(received.from))
+            }
+            (_, Some(Input::Timer(name))) if [ELECTION_TIMER, HEARTBEAT_TIMER].contains(&&**name) => {
+                format!("{me}'s {name} timer fires")
+            }
+            (_, Some(Input::Timer(name))) => format!("{me}'s timer {} fires", quoted(&Value::text(name))),
+            (_, Some(Input::Message(_, content))) => {
+                format!("{me} gets `{}` from itself", messages::summarize(content))
+            }
+            _ if matches!(self.root.kind, EventKind::Restarted { .. }) => format!("{me} restarts"),
+            _ if matches!(self.root.kind, EventKind::Started) => format!("{me} starts"),
+            _ => format!("A timer of {me} fires"),
+        }
+    }
+
+    /// Describes its changes, apart from those that go without saying, and its replies to clients.
+    pub(super) fn predicates(&self, is_plural: bool) -> Vec<String> {
+        let names = self.run.names;
+        let has_vote =
+            self.changes.iter().any(|change| matches!(change, Change::Votes { .. } | Change::RefusesVote { .. }));
+        let describe = |change: &&Change| match **change {
+            Change::Starts { .. } | Change::Follows { .. } => None,
+            Change::Stops { .. } if self.violation.is_some() => None,
+            Change::EntersTerm { role: model::view::Role::Follower, term, previous } if has_vote && term > previous => {
+                None
+            }
+            Change::StepsDown { .. } if has_vote => Some(if is_plural { "step down" } else { "steps down" }.to_owned()),
+            _ => Some(changes::predicate(names, change, is_plural)),
+        };
+        let replies = self.describe_sent(if is_plural { "reply" } else { "replies" }, |kind| kind == Kind::Reply);
+        self.changes.iter().filter_map(describe).chain(replies).collect()
+    }
+
+    /// Describes its input and its effects, in whole sentences.
+    pub(super) fn describe_in_detail(&self) -> String {
+        let input = self.describe_input();
+        let Some(handled) = self.handled else {
+            return input + if self.who.0 < self.run.cluster.server_count() { ", but has stopped." } else { "." };
+        };
+        let (mut effects, [before, after]) = (self.predicates(false), handled.states());
+        let mut other_changes = String::new();
+        if self.violation.is_none() {
+            if effects.is_empty() {
+                other_changes = handlers::describe_changes(before, after);
+            }
+            effects.extend(handled.sets_timer(ELECTION_TIMER).then(|| "resets its election timer".to_owned()));
+            effects.extend(self.describe_sent("sends", |kind| kind != Kind::Reply));
+            if effects.is_empty() && before == after {
+                effects.push("changes no field".to_owned());
+            }
+        }
+        if effects.is_empty() {
+            format!("{input}.{other_changes}")
+        } else {
+            format!("{input}: it {}.{other_changes}", join_with_and(&effects))
+        }
+    }
+
+    fn describe_sent(&self, verb: &str, is_included: fn(Kind) -> bool) -> Option<String> {
+        let sent: Vec<_> = self.sent.iter().filter(|sent| is_included(sent.message.kind)).collect();
+        let mut groups =
+            sent.chunk_by(|a, b| a.message.content() == b.message.content() && a.to != b.to).map(|alike| {
+                let receivers: Vec<_> = alike.iter().map(|sent| sent.to).collect();
+                format!("{} to {}", alike[0].quote(), self.run.names.join_with_and(&receivers))
+            });
+        let mut parts: Vec<_> = groups.by_ref().take(QUOTED_MESSAGES_MAX).collect();
+        parts.extend(groups.next().map(|_| "more".to_owned()));
+        (!parts.is_empty()).then(|| format!("{verb} {}", join_with_and(&parts)))
+    }
+}
+
+const fn is_root(event: &Event) -> bool {
+    matches!(
+        event.kind,
+        EventKind::Started
+            | EventKind::Restarted { .. }
+            | EventKind::Requested { .. }
+            | EventKind::Delivered { .. }
+            | EventKind::TimerFired { .. }
+    )
+}

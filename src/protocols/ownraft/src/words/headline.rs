@@ -1,0 +1,76 @@
+//! The line under the picture. It is plain text, so it has no backticks.
+
+use model::headline::{CompletedOp, Narrate, Narration, NarrationContext, first_fitting_text};
+use model::op::Outcome;
+use model::view::Role;
+use model::words::Describe as _;
+use sim::{Event, EventKind, Time};
+
+use super::messages::{amount_of, request_noun};
+use crate::change::{Change, VoteObstacle};
+use crate::invariants::{Invariant, Violation};
+use crate::{Note, OwnRaft, Timer};
+
+type Scene<'a> = NarrationContext<'a, OwnRaft>;
+
+impl Narrate for OwnRaft {
+    fn narrate_note(scene: &Scene<'_>, event: &Event<Self>, note: &Note) -> Option<Narration> {
+        let who = event.process?;
+        let (me, plain) = (scene.name(who), || Self::describe_note(scene.names, who, note) + ".");
+        match *note.change()? {
+            Change::Starts { role: Role::Follower, term: 0, .. } if event.at == Time::ZERO => {
+                Narration::routine("No server has started an election yet.")
+            }
+            Change::Campaigns { term, .. } => Narration::intermediate(match scene.past.trace.get(event.cause?)?.kind {
+                EventKind::TimerFired { timer: Timer::Election, .. } => {
+                    format!("{me}'s election timer fires: it becomes a candidate in term {term}.")
+                }
+                _ => plain(),
+            }),
+            Change::Leads { term, votes } => {
+                let cluster = &scene.protocol.cluster;
+                let text = if votes.len() < cluster.majority() {
+                    plain()
+                } else {
+                    format!("{me} has {} of {} votes, so it leads term {term}.", votes.len(), cluster.server_count())
+                };
+                let old = scene.claimed_leaders_at(event.at).into_iter().take_while(|leader| *leader != who).last();
+                Narration::turning_point(scene.append_stale_leader_remark(text, old))
+            }
+            Change::StepsDown { term, was_leader: true, informer: Some(informer) } => Narration::turning_point(
+                format!("{me} hears of term {term} from {}, so it steps down.", scene.name(informer)),
+            ),
+            Change::StepsDown { was_leader: true, .. } => Narration::turning_point(plain()),
+            Change::RefusesVote { obstacle: Some(VoteObstacle::LogBehind), .. }
+            | Change::Removes { .. }
+            | Change::Commits { is_leader: true, .. } => Narration::intermediate(plain()),
+            _ => None,
+        }
+    }
+
+    fn narrate_violation(scene: &Scene<'_>, _at: Time, violation: &Violation) -> String {
+        let (me, whole) =
+            (scene.name(violation.process), Self::describe_violation(scene.names, violation).replace('`', ""));
+        let first_clause = [", so ", ": ", ". "]
+            .into_iter()
+            .filter_map(|joint| whole.find(joint))
+            .min()
+            .map_or(&*whole, |end| &whole[..end]);
+        let shortest = match violation.invariant {
+            Invariant::NoErrors => format!("{me}'s script fails."),
+            Invariant::RightAnswers => format!("{me} gets a wrong answer."),
+            Invariant::CommitBeforeReply => format!("{me} acknowledges a deposit that isn't committed."),
+            invariant => format!("{me} breaks “{}”.", Self::INVARIANTS[invariant as usize].0),
+        };
+        first_fitting_text([format!("{whole}."), format!("{first_clause}."), shortest])
+    }
+
+    fn narrate_completion(scene: &Scene<'_>, event: &Event<Self>, end: &CompletedOp<'_>) -> Option<Narration> {
+        let me = scene.name(event.process?);
+        let text = match end.outcome {
+            Outcome::Value(value) => format!("{me} reads {}.", value.as_deref().unwrap_or("nothing")),
+            _ => format!("{me}'s {} is acknowledged.", request_noun(amount_of(&end.op.op))),
+        };
+        if scene.was_user_requested(end.op) { Narration::turning_point(text) } else { Narration::routine(text) }
+    }
+}
