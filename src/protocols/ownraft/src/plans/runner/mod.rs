@@ -113,7 +113,7 @@ impl Runner {
         if self.network.is_over() {
             return;
         }
-        self.has_had_leader |= self.servers().any(|server| server.fields.is_leader());
+        self.has_had_leader = self.has_had_leader || self.servers().any(|server| server.fields.is_leader());
         match step {
             Step::Partition(side) => self.network.partition(side),
             Step::Heal => self.network.partition(Members::EMPTY),
