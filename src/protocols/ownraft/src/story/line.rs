@@ -9,12 +9,13 @@ use sim::{DropReason, ProcessId, Time};
 use super::turn::{Envelope, Turn};
 use super::{Event, Run};
 use crate::OwnRaft;
+use crate::change::Change;
 use crate::invariants::Invariant;
 
-/// A longer story loses its minor lines.
+/// A longer story loses its minor lines, and the details of its elections.
 const LINES_WANTED: usize = 10;
 /// A longer story loses its middle.
-const LINES_MAX: usize = 24;
+const LINES_MAX: usize = 28;
 const OPENING_LINES: usize = 7;
 
 pub(super) struct Line<'a> {
@@ -28,6 +29,7 @@ pub(super) struct Line<'a> {
     /// The step shows the last of them.
     pub(super) handlers: Vec<(ProcessId, &'a Handled)>,
     pub(super) crash: Option<StateChange>,
+    pub(super) last_change: Option<&'a Change>,
     pub(super) is_minor: bool,
     pub(super) is_violation: bool,
 }
@@ -42,6 +44,7 @@ impl<'a> Line<'a> {
             endings: Default::default(),
             handlers: Vec::new(),
             crash: None,
+            last_change: None,
             is_minor: false,
             is_violation: false,
         }
@@ -123,10 +126,15 @@ impl<'a> Line<'a> {
     }
 }
 
-/// Drops minor lines, oldest first, and then the middle of a story that is still too long.
-pub(super) fn shorten(lines: &mut Vec<Line<'_>>) {
+/// Drops minor lines, oldest first, then sums up elections, and then drops the middle of a story that is still too long.
+pub(super) fn shorten(run: Run<'_>, lines: &mut Vec<Line<'_>>) {
     let excess = lines.len().saturating_sub(LINES_WANTED);
     lines.extract_if(.., |line| line.is_minor).take(excess).for_each(drop);
+    let mut first = 0;
+    while first < lines.len() && lines.len() > LINES_WANTED {
+        sum_up_election(run, lines, first);
+        first += 1;
+    }
     if lines.len() > LINES_MAX {
         let count = lines.len() - LINES_MAX + 1;
         let omission = Line::omission(
@@ -135,4 +143,27 @@ pub(super) fn shorten(lines: &mut Vec<Line<'_>>) {
         );
         lines.splice(OPENING_LINES..OPENING_LINES + count, [omission]);
     }
+}
+
+/// Makes one line of a candidacy, its votes and its victory, if nothing comes between them.
+fn sum_up_election(run: Run<'_>, lines: &mut Vec<Line<'_>>, first: usize) {
+    let (Some(&Change::Campaigns { term, .. }), &[(candidate, _)]) =
+        (lines[first].last_change, &lines[first].handlers[..])
+    else {
+        return;
+    };
+    let votes =
+        lines[first + 1..].iter().take_while(|line| line.last_change == Some(&Change::Votes { candidate, term }));
+    let (last, voters) =
+        votes.fold((first + 1, Members::EMPTY), |(last, voters), line| (last + 1, voters.union(line.subjects)));
+    let is_victory =
+        |line: &Line| matches!(line.last_change, Some(Change::Leads { .. })) && line.subjects == lines[first].subjects;
+    if voters.is_empty() || !lines.get(last).is_some_and(is_victory) {
+        return;
+    }
+    let handlers = lines[first..=last].iter().flat_map(|line| line.handlers.clone()).collect();
+    let voters = run.names.join_with_and(&voters.iter().collect::<Vec<_>>());
+    lines[last].endings[0] = format!(" is elected leader of term {term} by {voters}.");
+    lines[last].handlers = handlers;
+    lines.drain(first..last);
 }

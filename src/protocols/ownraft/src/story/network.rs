@@ -98,7 +98,7 @@ impl<'a> Network<'a> {
         }
         for id in one_way.iter().map(|link| link.0).collect::<Members>().iter() {
             clauses.push(format!(
-                "{}'s messages to {} are lost",
+                "{}'s messages no longer reach {}",
                 self.run.names.of(id),
                 self.list(peers(&one_way, id))
             ));

@@ -87,19 +87,18 @@ fn turn_line<'a>(turn: &Turn<'a>) -> Option<Line<'a>> {
     }
     let [one, several] = [false, true]
         .map(|is_plural| Some(turn.predicates(is_plural)).filter(|all| !all.is_empty()).map(|all| join_with_and(&all)));
-    let is_unlogged_request = turn.received_kind() == Some(Kind::Request) && turn.changes.is_empty();
-    if let Some(received) = turn.received
-        && let Some(manner) = turn.irregularity().or_else(|| is_unlogged_request.then(String::new))
-    {
-        let is_minor = manner.is_empty() && one.is_none();
-        let endings = [("it", one), ("they", several)].map(|(pronoun, effects)| match effects {
-            Some(effects) => format!("{manner}: {pronoun} {effects}."),
-            None if is_minor => {
-                format!(", but {pronoun} {} append it.", if pronoun == "it" { "doesn't" } else { "don't" })
-            }
-            None => format!("{manner}."),
+    if turn.irregularity().is_some() {
+        return Some(Line::in_detail(turn));
+    }
+    if let Some(request) = turn.received.filter(|it| it.message.kind == Kind::Request && turn.changes.is_empty()) {
+        if one.is_some() {
+            return Some(Line::in_detail(turn));
+        }
+        let endings = [", which doesn't append it.", ", which don't append it."];
+        return Some(Line {
+            is_minor: true,
+            ..Line::of_turn(turn, request.name(run) + " reaches ").about(who, endings)
         });
-        return Some(Line { is_minor, ..Line::of_turn(turn, received.name(run) + " reaches ").about(who, endings) });
     }
     let Some((one, several)) = one.zip(several) else { return mismatch_line(turn) };
     let endings = match turn.timer() {
@@ -116,7 +115,13 @@ fn turn_line<'a>(turn: &Turn<'a>) -> Option<Line<'a>> {
         )
     };
     let is_minor = turn.changes.iter().all(is_routine) && turn.sent.iter().all(|sent| sent.message.kind != Kind::Reply);
-    Some(Line { is_minor, ..Line::of_turn(turn, String::new()).about(who, endings) })
+    let retry =
+        turn.received.filter(|_| turn.is_retry()).map(|request| format!("{} retries: ", run.names.of(request.from)));
+    Some(Line {
+        is_minor,
+        last_change: turn.changes.last().copied(),
+        ..Line::of_turn(turn, retry.unwrap_or_default()).about(who, endings)
+    })
 }
 
 fn mismatch_line<'a>(turn: &Turn<'a>) -> Option<Line<'a>> {

@@ -4,9 +4,9 @@ use model::headline::format_span;
 use model::words::Describe as _;
 use sim::{EventKind, ProcessId, Span, Time, Timeline, World};
 
-use super::Run;
 use super::line::Line;
 use super::turn::Turn;
+use super::{Event, Run};
 use crate::change::Change;
 use crate::message::Kind;
 use crate::progress::{Stall, find_stall};
@@ -37,13 +37,14 @@ pub(super) fn add_ending<'a>(
     }
     let Some((stall, facts)) = find_stall(world).zip(OwnRaft::describe_unanswered(run.names, world)) else { return };
 
+    lines.retain(|line| line.at <= last_action || !line.is_minor);
     lines.truncate(lines.partition_point(|line| line.at <= last_action) + LINES_AFTER_ACTIONS);
     let shown_until = lines.last().map_or(Time::ZERO, |line| line.at);
     let round = find_round(&stall, world, turns);
     if let Some(at) = round.first().map(|turn| turn.root.at).filter(|at| at.since(shown_until) >= STUCK_AFTER) {
         lines.push(Line::omission(
             at,
-            format!("{} later, the cluster is still stuck.", format_span(at.since(shown_until))),
+            format!("{} into the run, the cluster is still stuck.", format_span(at.since(Time::ZERO))),
         ));
     }
     for turn in round {
@@ -66,7 +67,13 @@ fn find_round<'t, 'a>(stall: &Stall, world: &World<OwnRaft>, turns: &'t [Turn<'a
         Stall::Unanswered { client, leader, .. } => {
             let request = latest(until - ROUND_TIME, &|turn| turn.who == leader && is_from(turn, client));
             let mut round: Vec<_> = request.into_iter().collect();
-            round.extend(furthest_behind(world, leader).into_iter().flat_map(|follower| exchange(leader, follower)));
+            // The exchange that follows the request is the one that should commit it.
+            let follower = furthest_behind(world, leader);
+            let is_later = |sending: &Event| request.map_or(sending.at >= until, |turn| sending.id > turn.root.id);
+            let is_next = |turn: &&Turn| {
+                Some(turn.who) == follower && turn.received.is_some_and(|it| it.from == leader && is_later(it.sending))
+            };
+            round.extend(chain(turns, turns.iter().find(is_next)));
             round
         }
         Stall::NoLeader { .. } | Stall::Unstable { .. } => {

@@ -3,6 +3,7 @@
 use core::mem::discriminant;
 
 use model::headline::format_span;
+use model::view::Role;
 use model::view::sequence::StepKind;
 use model::words::join_with_and;
 use protocol_scripts::{self as scripts, Handled, Input, Value, handlers, quoted};
@@ -16,8 +17,8 @@ use crate::message::{Kind, Message};
 use crate::server::{ELECTION_TIMER, HEARTBEAT_TIMER};
 use crate::words::{changes, messages};
 
-/// The most different messages that a sentence quotes.
-const QUOTED_MESSAGES_MAX: usize = 2;
+/// The most messages, or fields, that a sentence quotes.
+const QUOTES_MAX: usize = 2;
 
 pub(super) struct Turn<'a> {
     pub(super) run: Run<'a>,
@@ -98,6 +99,13 @@ impl<'a> Turn<'a> {
         if let Input::Timer(name) = self.handled?.input() { Some(name) } else { None }
     }
 
+    /// Whether it handles a request that its client has sent before.
+    pub(super) fn is_retry(&self) -> bool {
+        let Some(request) = self.received.filter(|it| it.message.kind == Kind::Request) else { return false };
+        let previous = self.run.trace.get(EventId(request.sending.id.0 - 1));
+        previous.is_none_or(|event| !matches!(event.kind, EventKind::Invoked { .. }))
+    }
+
     /// Whether two turns are likely to have run the same lines.
     pub(super) fn resembles(&self, other: &Self) -> bool {
         let [own, others] = [self, other].map(|turn| {
@@ -151,9 +159,7 @@ impl<'a> Turn<'a> {
         let describe = |change: &&Change| match **change {
             Change::Starts { .. } | Change::Follows { .. } => None,
             Change::Stops { .. } if self.violation.is_some() => None,
-            Change::EntersTerm { role: model::view::Role::Follower, term, previous } if has_vote && term > previous => {
-                None
-            }
+            Change::EntersTerm { role: Role::Follower, term, previous } if has_vote && term > previous => None,
             Change::StepsDown { .. } if has_vote => Some(if is_plural { "step down" } else { "steps down" }.to_owned()),
             _ => Some(changes::predicate(names, change, is_plural)),
         };
@@ -171,9 +177,10 @@ impl<'a> Turn<'a> {
         let mut other_changes = String::new();
         if self.violation.is_none() {
             if effects.is_empty() {
-                other_changes = handlers::describe_changes(before, after);
+                other_changes = describe_other_changes(before, after);
             }
-            effects.extend(handled.sets_timer(ELECTION_TIMER).then(|| "resets its election timer".to_owned()));
+            let resets_timer = effects.is_empty() && handled.sets_timer(ELECTION_TIMER);
+            effects.extend(resets_timer.then(|| "resets its election timer".to_owned()));
             effects.extend(self.describe_sent("sends", |kind| kind != Kind::Reply));
             if effects.is_empty() && before == after {
                 effects.push("changes no field".to_owned());
@@ -193,10 +200,19 @@ impl<'a> Turn<'a> {
                 let receivers: Vec<_> = alike.iter().map(|sent| sent.to).collect();
                 format!("{} to {}", alike[0].quote(), self.run.names.join_with_and(&receivers))
             });
-        let mut parts: Vec<_> = groups.by_ref().take(QUOTED_MESSAGES_MAX).collect();
+        let mut parts: Vec<_> = groups.by_ref().take(QUOTES_MAX).collect();
         parts.extend(groups.next().map(|_| "more".to_owned()));
         (!parts.is_empty()).then(|| format!("{verb} {}", join_with_and(&parts)))
     }
+}
+
+/// Falls back to collections in memory, because a leader keeps its votes and its followers' progress there.
+fn describe_other_changes(before: &Value, after: &Value) -> String {
+    let plain = handlers::describe_changes(before, after);
+    let changed = after.entries().iter().filter(|(key, value)| before.get(key) != Some(value));
+    let clauses = changed.map(|(key, value)| format!("`{}` becomes `{}`", Value::text(key).words(), value.literal()));
+    let clauses: Vec<_> = clauses.take(QUOTES_MAX).collect();
+    if plain.is_empty() && !clauses.is_empty() { format!(" In memory, {}.", join_with_and(&clauses)) } else { plain }
 }
 
 const fn is_root(event: &Event) -> bool {

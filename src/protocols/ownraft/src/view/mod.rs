@@ -2,6 +2,8 @@
 
 mod inspector;
 mod log;
+#[cfg(test)]
+mod tests;
 mod why;
 
 use model::Op;

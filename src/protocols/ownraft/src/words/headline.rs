@@ -41,9 +41,9 @@ impl Narrate for OwnRaft {
                 format!("{me} hears of term {term} from {}, so it steps down.", scene.name(informer)),
             ),
             Change::StepsDown { was_leader: true, .. } => Narration::turning_point(plain()),
-            Change::RefusesVote { obstacle: Some(VoteObstacle::LogBehind), .. }
-            | Change::Removes { .. }
-            | Change::Commits { is_leader: true, .. } => Narration::intermediate(plain()),
+            Change::RefusesVote { obstacle: Some(VoteObstacle::LogBehind), .. } | Change::Removes { .. } => {
+                Narration::intermediate(plain())
+            }
             _ => None,
         }
     }
@@ -60,6 +60,11 @@ impl Narrate for OwnRaft {
             Invariant::NoErrors => format!("{me}'s script fails."),
             Invariant::RightAnswers => format!("{me} gets a wrong answer."),
             Invariant::CommitBeforeReply => format!("{me} acknowledges a deposit that isn't committed."),
+            Invariant::ValidFields => format!("One of {me}'s fields can't be read."),
+            Invariant::OneVotePerTerm => format!("{me}'s vote isn't valid in its term."),
+            Invariant::LogMatching => format!("{me}'s log doesn't match the entries that were created before."),
+            Invariant::StateMachineSafety => "Two different entries have been committed at the same index.".to_owned(),
+            Invariant::SafeCommits => "An entry is committed, but could still be lost.".to_owned(),
             invariant => format!("{me} breaks “{}”.", Self::INVARIANTS[invariant as usize].0),
         };
         first_fitting_text([format!("{whole}."), format!("{first_clause}."), shortest])

@@ -12,6 +12,7 @@ use crate::progress::Stall;
 
 pub(super) fn describe_violation(names: &Names, violation: &Violation) -> String {
     let me = names.of(violation.process);
+    let name_or_itself = |id| if id == violation.process { "itself" } else { names.of(id) };
     let list = |servers: Members| names.join_with_and(&servers.iter().collect::<Vec<_>>());
     match violation.evidence {
         Evidence::Script(ref violation) => Scripts::describe_violation(names, violation),
@@ -47,7 +48,10 @@ pub(super) fn describe_violation(names: &Names, violation: &Violation) -> String
         Evidence::InvalidField(ref invalid) => describe_invalid_field(me, invalid),
         Evidence::TermNotSaved { before, after } => format!("{me} was in term {before}, and restarts in term {after}"),
         Evidence::VoteNotSaved { term, candidate } => {
-            format!("{me} restarts without its vote for {}, so it could vote again in term {term}", names.of(candidate))
+            format!(
+                "{me} restarts without its vote for {}, so it could vote again in term {term}",
+                name_or_itself(candidate)
+            )
         }
         Evidence::LogNotSaved { index } => {
             format!("{me} restarts without the changes to its log from entry {index} on")
@@ -56,7 +60,7 @@ pub(super) fn describe_violation(names: &Names, violation: &Violation) -> String
         Evidence::VoteCleared { term, candidate } => {
             format!(
                 "{me} clears its vote for {} while it is still in term {term}, so it could vote again",
-                names.of(candidate)
+                name_or_itself(candidate)
             )
         }
         Evidence::VoteWithoutCandidate { term, candidate } => {
@@ -86,7 +90,7 @@ pub(super) fn describe_violation(names: &Names, violation: &Violation) -> String
             holders.len()
         ),
         Evidence::Overwritable { entry: position, committed_by, rival, voters } => format!(
-            "{} has committed {}, but {} could still overwrite it: its log ends in a later term, so {} would vote for it",
+            "{} has committed {}, but {} could still overwrite it: its own log ends in a later term, so {} would vote for it",
             names.of(committed_by),
             entry(position),
             names.of(rival),

@@ -203,7 +203,7 @@ impl ReplicaScene {
                 let voters = [", ", &election.voters.len().to_string(), " voters"].concat();
                 let extra = match replica.decision {
                     _ if !is_all => voters,
-                    Some(Decision::Elected(_)) if self.election_width == 0.0 => {
+                    Some(Decision::Elected(votes)) if self.election_width == 0.0 && !votes.is_empty() => {
                         [", elected by ", &election.votes.iter().map(name).collect::<Vec<_>>().join(", ")].concat()
                     }
                     _ => String::new(),
