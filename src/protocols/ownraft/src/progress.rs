@@ -16,6 +16,8 @@ const STABLE_FOR: Span = Span::from_secs(5);
 pub(crate) enum Stall {
     NoLeader {
         highest_term: u64,
+        /// Whether elections have stopped.
+        has_given_up: bool,
     },
     /// A role or a term has changed recently.
     Unstable {
@@ -47,7 +49,10 @@ pub(crate) enum Stall {
 pub(crate) fn find_stall(world: &World<OwnRaft>) -> Option<Stall> {
     let (servers, monitor) = (running_servers(world.processes()), world.monitor());
     let Some(leading) = servers.clone().filter(|it| it.fields.is_leader()).max_by_key(|it| it.fields.term) else {
-        return Some(Stall::NoLeader { highest_term: servers.map(|it| it.fields.term).max().unwrap_or(0) });
+        return Some(Stall::NoLeader {
+            highest_term: servers.map(|it| it.fields.term).max().unwrap_or(0),
+            has_given_up: world.now().since(monitor.roles_changed_at) > STABLE_FOR,
+        });
     };
     let (leader, leader_term, leader_commit) = (leading.id, leading.fields.term, leading.fields.commit);
     let config = &monitor.cluster.config;

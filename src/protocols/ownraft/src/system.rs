@@ -3,14 +3,15 @@
 use std::rc::Rc;
 use std::sync::Arc;
 
+use model::rng::SeededRng;
 use model::scenario::Scenario;
 use model::system::{Descriptor, FaultSearchProfile, System, Workload};
 use protocol_raft::Raft;
-use protocol_scripts::{self as scripts, ScriptsConfig, Service, limits};
+use protocol_scripts::{self as scripts, ScriptsConfig, Service, Source, limits};
 
 use crate::given::FORMER_CLIENT;
 use crate::message::Kind;
-use crate::{Cluster, OwnRaft, OwnRaftConfig, PROGRESS};
+use crate::{Cluster, OwnRaft, OwnRaftConfig, PROGRESS, Stage};
 
 impl System for OwnRaft {
     type Config = OwnRaftConfig;
@@ -34,6 +35,16 @@ impl System for OwnRaft {
             has_faults: scenario.script.iter().any(|scheduled| scheduled.action.is_fault()),
         };
         Self { cluster: Rc::new(cluster) }
+    }
+
+    /// Long timers keep random runs cheap.
+    fn random_config(rng: &mut SeededRng, nodes: u8) -> OwnRaftConfig {
+        let source = Stage::Serve.solution().replace("MS = 50", "MS = 500").replace("150", "1500");
+        OwnRaftConfig {
+            source: Source(source),
+            given: Raft::random_config(rng, nodes).initial_disks,
+            ..OwnRaftConfig::default()
+        }
     }
 
     fn fault_search_profile(_config: &OwnRaftConfig, nodes: u8) -> FaultSearchProfile {

@@ -6,7 +6,6 @@ use model::Op;
 use model::rng::SeededRng;
 use model::scenario::Scheduled;
 use registry::scripts::plans::{self, Plan, Target, Trap};
-use registry::scripts::schedules::remove_unneeded;
 use registry::scripts::{HandlerCache, OwnRaftConfig, PROGRESS, Stage};
 use registry::{ProtocolConfig, Scenario};
 use sim::{Action, Initiator, Network, ProcessId, Span, Time};
@@ -21,7 +20,7 @@ use crate::attack::shrink::{describe_counterexample, shrink_and_report};
 
 const PLANS_PER_RUN: u64 = 6;
 /// Searching pauses while the runs so far have cost more than this on average, in units of [`HandlerCache::cost`].
-const BUDGET_PER_RUN: u64 = 100_000;
+const BUDGET_PER_RUN: u64 = 40_000;
 /// One in this many generated runs has the hunt's faults.
 const HUNT_ONE_IN: u32 = 10;
 const HUNT_LENGTH: Time = Time(2_000_000);
@@ -105,16 +104,32 @@ impl<'a> RaftRuns<'a> {
         plans::with_time_to_recover(scenario)
     }
 
-    /// Removes the steps of a plan that a failure doesn't need. Unlike timed actions, the others adapt to that.
-    fn shrink_plan(&self, plan: &Plan, number: u32, violation: &BrokenPromise) -> Scenario {
+    /// A plan shrinks by its steps, because the others then adapt. Any other run shrinks by its timed actions.
+    fn shrink(
+        &self,
+        number: u32,
+        scenario: &Scenario,
+        violation: &BrokenPromise,
+        report: &mut dyn FnMut(Report),
+    ) -> Scenario {
         let cost_max = self.cache.cost() + SHRINK_BUDGET;
-        let record = |steps: &[_]| self.record(&Plan { steps: steps.to_vec(), ..plan.clone() }, number);
-        let is_planned = is_before_timeouts(violation, &record(&plan.steps));
-        let mut steps = plan.steps.clone();
-        remove_unneeded(&mut steps, &|fewer| {
-            self.cache.cost() < cost_max && reproduce(&record(fewer), violation, is_planned).is_some()
+        let has_time = || self.cache.cost() < cost_max;
+        let reproduce =
+            |candidate: &Scenario| find_violation(candidate).ok()?.filter(|found| found.promise == violation.promise);
+        // The search may have been skipped for this run, and could now find another plan.
+        let mut plans = [false, true].into_iter().filter_map(|searches| self.plan(number, &|| searches));
+        let Some(plan) = plans.find(|plan| self.record(plan, number) == *scenario) else {
+            let check = |candidate: &Scenario| has_time().then(|| reproduce(candidate))?;
+            return shrink_and_report(&check, scenario, violation.clone(), report).0;
+        };
+        // A failure that the plan brings about isn't traded for one that depends on the script's timeouts.
+        let is_planned = self.target.is_broken_by(&plan, number.into());
+        let shrunk = plan.shrink(&|candidate| {
+            has_time()
+                && (!is_planned || self.target.is_broken_by(candidate, number.into()))
+                && reproduce(&self.record(candidate, number)).is_some()
         });
-        record(&steps)
+        self.record(&shrunk, number)
     }
 }
 
@@ -142,50 +157,13 @@ impl RunSource for RaftRuns<'_> {
         let Some(violation) = verdict.broken else {
             return replay(&Scenario { until: verdict.simulated_until, ..scenario.clone() }, report);
         };
-        // The search may have been skipped for this run, and could then find another plan.
-        let plan = [false, true]
-            .into_iter()
-            .filter_map(|searches| self.plan(number, &|| searches))
-            .find(|plan| self.record(plan, number) == *scenario);
-        let start = plan.as_ref().map_or_else(|| scenario.clone(), |plan| self.shrink_plan(plan, number, &violation));
-        let violation = find_violation(&start)?.unwrap_or(violation);
-
-        let is_planned = is_before_timeouts(&violation, &start);
-        // Removing a plan's actions could use up the time to recover, or elect a leader that stage 2 rules out.
-        let keeps_actions =
-            plan.is_some() && (violation.promise == PROGRESS || !is_planned && self.stage == Stage::Replicate);
-        let cost_max = self.cache.cost() + SHRINK_BUDGET;
-        let check_candidate = |candidate: &Scenario| {
-            if *candidate != start && (keeps_actions || self.cache.cost() > cost_max) {
-                return None;
-            }
-            reproduce(candidate, &violation, is_planned)
-        };
-        let (mut shrunk, violation) = shrink_and_report(&check_candidate, &start, violation.clone(), report);
+        let mut shrunk = self.shrink(number, scenario, &violation, report);
+        let violation = find_violation(&shrunk)?.unwrap_or(violation);
         shrunk.until = if violation.promise == PROGRESS { violation.at } else { violation.at + TIME_AFTER_VIOLATION };
         shrunk.script.retain(|scheduled| scheduled.at <= violation.at);
         report(Report::Shrunk(describe_counterexample(number, &shrunk, violation, None)));
         replay(&shrunk, report)
     }
-}
-
-/// Finds a violation of the same promise. One that a plan has brought about isn't traded for one that needs luck.
-fn reproduce(scenario: &Scenario, original: &BrokenPromise, is_planned: bool) -> Option<BrokenPromise> {
-    let mut scenario = scenario.clone();
-    if is_planned {
-        let end = timeouts_from(&scenario).clamp(Time(1), scenario.until);
-        scenario.script.retain(|scheduled| scheduled.at <= end);
-        scenario.until = end;
-    }
-    find_violation(&scenario).ok()?.filter(|found| found.promise == original.promise)
-}
-
-fn is_before_timeouts(violation: &BrokenPromise, scenario: &Scenario) -> bool {
-    violation.at <= timeouts_from(scenario)
-}
-
-fn timeouts_from(scenario: &Scenario) -> Time {
-    if let ProtocolConfig::OwnRaft(config) = &scenario.protocol { Time(config.timeouts_from.0) } else { Time::ZERO }
 }
 
 fn registered(scenario: &model::scenario::Scenario<OwnRaftConfig>) -> Scenario {

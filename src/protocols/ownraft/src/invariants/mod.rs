@@ -109,7 +109,7 @@ impl InvariantMonitor {
     }
 }
 
-/// Finds a term or a vote that a server has gone back on, or a log that a restart has changed.
+/// Finds a term, a vote or a committed entry that a server has gone back on, or a log that a restart has changed.
 fn find_lost_state(before: &Fields, after: &Fields, has_restarted: bool) -> Option<Evidence> {
     let term = before.term;
     if after.term < term {
@@ -123,8 +123,11 @@ fn find_lost_state(before: &Fields, after: &Fields, has_restarted: bool) -> Opti
     match before.vote.filter(|_| after.term == term && after.vote != before.vote) {
         Some(candidate) if has_restarted => Some(Evidence::VoteNotSaved { term, candidate }),
         Some(candidate) if after.vote.is_none() => Some(Evidence::VoteCleared { term, candidate }),
-        _ => (has_restarted && before.log != after.log)
-            .then(|| Evidence::LogNotSaved { index: before.log.first_differing_index(&after.log) }),
+        _ if before.log == after.log => None,
+        _ => match before.log.first_differing_index(&after.log) {
+            index if has_restarted => Some(Evidence::LogNotSaved { index }),
+            index => (index <= before.last_committed()).then_some(Evidence::CommittedEntryRemoved { index }),
+        },
     }
 }
 

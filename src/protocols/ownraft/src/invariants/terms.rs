@@ -57,7 +57,11 @@ impl Terms {
         if let Some(candidate) = after.vote {
             term.votes[id.index()].get_or_insert(candidate);
             if !term.candidates.contains(candidate) {
-                found.push(Evidence::VoteWithoutCandidate { term: after.term, candidate });
+                found.push(if before.vote == after.vote {
+                    Evidence::VoteKept { term: after.term, candidate }
+                } else {
+                    Evidence::VoteWithoutCandidate { term: after.term, candidate }
+                });
             }
         }
         if after.is_leader() {

@@ -66,6 +66,11 @@ pub(crate) enum Evidence {
         term: u64,
         candidate: ProcessId,
     },
+    /// The same, where the server had that vote in its previous term.
+    VoteKept {
+        term: u64,
+        candidate: ProcessId,
+    },
     TooFewVotes {
         term: u64,
         voters: Members,
@@ -76,6 +81,9 @@ pub(crate) enum Evidence {
     CommitBeyondLog {
         commit: u64,
         last_index: u64,
+    },
+    CommittedEntryRemoved {
+        index: u64,
     },
     TooFewCopies {
         entry: LogPosition,
@@ -145,11 +153,14 @@ impl Evidence {
             Self::InvalidField(_) => Invariant::ValidFields,
             Self::TermNotSaved { .. } | Self::VoteNotSaved { .. } | Self::LogNotSaved { .. } => Invariant::Durability,
             Self::TermFell { .. } => Invariant::TermMonotonic,
-            Self::VoteCleared { .. } | Self::VoteWithoutCandidate { .. } => Invariant::OneVotePerTerm,
-            Self::TooFewVotes { .. } => Invariant::MajorityVote,
-            Self::CommitBeyondLog { .. } | Self::TooFewCopies { .. } | Self::Overwritable { .. } => {
-                Invariant::SafeCommits
+            Self::VoteCleared { .. } | Self::VoteKept { .. } | Self::VoteWithoutCandidate { .. } => {
+                Invariant::OneVotePerTerm
             }
+            Self::TooFewVotes { .. } => Invariant::MajorityVote,
+            Self::CommitBeyondLog { .. }
+            | Self::CommittedEntryRemoved { .. }
+            | Self::TooFewCopies { .. }
+            | Self::Overwritable { .. } => Invariant::SafeCommits,
             Self::NoElectionTimer { .. } | Self::TimerRestartedOnRefusals => Invariant::ElectionTimeout,
             Self::EarlyReply { .. } => Invariant::CommitBeforeReply,
         }

@@ -1,6 +1,7 @@
 //! A run, described by events instead of times.
 
 use model::collections::members::Members;
+use protocol_scripts::schedules::remove_unneeded;
 use sim::ProcessId;
 
 use crate::Stage;
@@ -13,6 +14,24 @@ pub struct Plan {
     /// The terms of the entries that each server starts with; empty if they all start from nothing.
     pub given_logs: Vec<Vec<u64>>,
     pub steps: Vec<Step>,
+}
+
+impl Plan {
+    /// Removes the steps that a failure doesn't need. It keeps each `Settle`, so that one thing happens at a time.
+    #[must_use]
+    pub fn shrink(&self, still_fails: &dyn Fn(&Self) -> bool) -> Self {
+        let is_pause = |index: &usize| self.steps[*index] == Step::Settle;
+        let with_only = |kept: &[usize]| {
+            let indexes = (0..self.steps.len()).filter(|index| is_pause(index) || kept.contains(index));
+            let mut steps: Vec<Step> = indexes.map(|index| self.steps[index]).collect();
+            steps.dedup_by(|a, b| [*a, *b] == [Step::Settle; 2]);
+            Self { steps, ..self.clone() }
+        };
+        let mut kept: Vec<usize> = (0..self.steps.len()).filter(|index| !is_pause(index)).collect();
+        let count = kept.len();
+        remove_unneeded(&mut kept, &|fewer| still_fails(&with_only(fewer)));
+        if kept.len() == count { self.clone() } else { with_only(&kept) }
+    }
 }
 
 /// A step that isn't possible does nothing, and a wait ends once nothing more happens. So any list is a valid plan.

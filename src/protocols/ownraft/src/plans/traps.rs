@@ -62,21 +62,21 @@ fn elect() -> Vec<Trap> {
             side(&[A, B]), Elect(A), Settle, Heal, Release,
         ]),
         trap("A vote arrives twice", 5, &[
-            side(&[A, B]), TimeOut(A), Duplicate(A, B), UntilVotes(B), Duplicate(B, A),
+            TimeOut(A), side(&[A, B]), Duplicate(A, B), UntilVotes(B), Duplicate(B, A),
             Elect(C),
         ]),
         trap("A candidate gets one vote in each of two terms", 5, &[
-            side(&[A, B]), TimeOut(A), Settle,
-            side(&[A, C]), TimeOut(A), Settle,
+            TimeOut(A), side(&[A, B]), Settle,
+            Heal, TimeOut(A), side(&[A, C]), Settle,
         ]),
-        trap("Four servers are cut in half", 4, &[side(&[A, B]), TimeOut(A), TimeOut(C), Settle]),
+        trap("Four servers are cut in half", 4, &[TimeOut(A), side(&[A, B]), TimeOut(C), Settle]),
         trap("A request for a vote arrives a term late", 3, &[
             side(&[A, B]), TimeOut(A), Hold(A, B),
             side(&[A, C]), TimeOut(C), side(&[C]),
-            side(&[A, C]), Elect(C), Heal, Settle, Release,
+            side(&[A, C]), Elect(C), LoseEntries(true), Heal, UntilTermChanges(B), Release,
         ]),
         trap("A leader hears of a later term from a follower", 3, &[
-            Elect(A), Settle, side(&[A]), Elect(B), Settle,
+            Elect(A), Settle, TimeOut(A), side(&[A]), Elect(B), Settle,
             Crash(B), Heal,
         ]),
         trap("Messages arrive from an earlier term", 3, &[
@@ -96,8 +96,7 @@ fn replicate() -> Vec<Trap> {
             Elect(A), Settle, Deposit(A), Lose(A, B), Deposit(A),
         ]),
         trap("A follower misses the leader's first messages", 3, &[
-            Elect(A), side(&[A, C]), Deposit(A), Settle,
-            Deposit(A), Heal, Deposit(A),
+            Elect(A), Lose(A, C), Deposit(A), Settle,
         ]),
         trap("Only heartbeats reach a follower", 3, &[
             Elect(A), Settle, side(&[A, B]), Deposit(A), Settle,
@@ -220,9 +219,9 @@ fn restart() -> Vec<Trap> {
             Elect(A), Settle, side(&[A]), Deposit(A), Elect(B), Deposit(B), Settle,
             Heal, UntilLogChanges(A), Restart(A),
         ]),
-        trap("A follower restarts after one entry replaces another", 3, &[
-            Elect(A), Settle, side(&[A]), Deposit(A), Elect(B),
-            Heal, Deposit(B), UntilLogChanges(A), Restart(A),
+        trap("A follower restarts after two entries are replaced", 3, &[
+            Elect(A), Settle, side(&[A]), Deposit(A), Deposit(A),
+            Elect(B), Deposit(B), Settle, Heal, UntilLogChanges(A), Restart(A),
         ]),
         trap("All servers restart", 3, &[
             Elect(A), Deposit(A), Settle,

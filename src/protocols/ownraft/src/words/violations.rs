@@ -63,6 +63,9 @@ pub(super) fn describe_violation(names: &Names, violation: &Violation) -> String
                 name_or_itself(candidate)
             )
         }
+        Evidence::VoteKept { term, candidate } => {
+            format!("{me} enters term {term} with its `vote` for {} from an earlier term", name_or_itself(candidate))
+        }
         Evidence::VoteWithoutCandidate { term, candidate } => {
             format!(
                 "{me}'s `vote` in term {term} is for {}, which hasn't been a candidate in that term",
@@ -80,6 +83,7 @@ pub(super) fn describe_violation(names: &Names, violation: &Violation) -> String
         Evidence::EntryWithoutLeader(position) => {
             format!("{me}'s log gains {}, but no leader of that term put an entry at that index", entry(position))
         }
+        Evidence::CommittedEntryRemoved { index } => format!("{me} had committed entry {index}, and no longer has it"),
         Evidence::CommitBeyondLog { commit, last_index } => {
             format!("{me}'s `commit` is {commit}, but its log {}", log_end(last_index))
         }
@@ -104,7 +108,7 @@ pub(super) fn describe_violation(names: &Names, violation: &Violation) -> String
         }
         Evidence::TimerRestartedOnRefusals => {
             format!(
-                "{me} restarts its election timer each time it refuses a vote, so a candidate that can't win can hold it back for ever"
+                "{me} restarts its election timer even when it refuses a vote, perhaps on adopting the higher term. So a candidate that can't win can hold it back for ever"
             )
         }
         Evidence::EarlyReply { client, amount, is_in_log } => format!(
@@ -140,8 +144,11 @@ fn describe_invalid_field(me: &str, invalid: &InvalidField) -> String {
 
 pub(super) fn describe_stall(names: &Names, stall: &Stall) -> String {
     match *stall {
-        Stall::NoLeader { highest_term: 0 } => "No server has started an election".to_owned(),
-        Stall::NoLeader { highest_term } => {
+        Stall::NoLeader { highest_term: 0, .. } => "No server has started an election".to_owned(),
+        Stall::NoLeader { highest_term, has_given_up: true } => {
+            format!("Nobody leads term {highest_term}, and no server starts another election")
+        }
+        Stall::NoLeader { highest_term, .. } => {
             format!("Elections have reached term {highest_term}, and there is still no lasting leader")
         }
         Stall::Unstable { term } => {

@@ -16,14 +16,20 @@ impl Runner {
     /// Starts an election, and waits out any pre-vote. Returns `None` unless the server reacts to its timer.
     pub(super) fn time_out(&mut self, id: ProcessId) -> Option<()> {
         let term = self.server(id).filter(|server| !server.fields.is_leader())?.fields.term;
-        self.fire_election_timer(id)?;
+        self.fire_until_reaction(id)?;
         self.wait_until(ROUND_TRIP, |it| {
             it.is_idle() || it.server(id).is_some_and(|server| server.fields.term != term)
         });
         Some(())
     }
 
-    fn fire_election_timer(&mut self, id: ProcessId) -> Option<()> {
+    pub(super) fn fire_once(&mut self, id: ProcessId) -> Option<()> {
+        self.server(id)?.election_timer.filter(|_| !self.network.is_over())?;
+        self.network.act(Action::Expire { target: id.into(), timer: ELECTION_TIMER.to_owned() });
+        Some(())
+    }
+
+    fn fire_until_reaction(&mut self, id: ProcessId) -> Option<()> {
         let reaction = |server: &Server| (server.fields.term, server.sent_count);
         let server = self.server(id).filter(|server| !server.fields.is_leader())?;
         let is_behind =
@@ -34,9 +40,8 @@ impl Runner {
         }
         let before = reaction(server);
         for _ in 0..FIRINGS_MAX {
-            self.server(id)?.election_timer.filter(|_| !self.network.is_over())?;
             let state = self.server(id)?.node.this.clone();
-            self.network.act(Action::Expire { target: id.into(), timer: ELECTION_TIMER.to_owned() });
+            self.fire_once(id)?;
             match self.server(id)? {
                 server if reaction(server) != before => return Some(()),
                 server if server.node.this == state => break,
@@ -84,7 +89,7 @@ impl Runner {
         }
         let reachable: Members = self.reachable(candidate).map(|server| server.id).collect();
         for voter in reachable.without(candidate).iter() {
-            if self.fire_election_timer(voter).is_some() {
+            if self.fire_until_reaction(voter).is_some() {
                 let requests: Vec<_> = reachable.iter().flat_map(|to| self.network.new_messages(voter, to)).collect();
                 for id in requests {
                     self.network.act(Action::DropMessage(self.network.select(id)));

@@ -117,6 +117,7 @@ impl Runner {
         match step {
             Step::Partition(side) => self.network.partition(side),
             Step::Heal => self.network.partition(Members::EMPTY),
+            Step::TimeOut(id) if self.is_leader(id) => _ = self.fire_once(id),
             Step::TimeOut(id) => {
                 self.time_out_voters(id);
                 self.time_out(id);
@@ -161,7 +162,7 @@ impl Runner {
         if !self.network.world().monitor().has_found_violation() {
             self.network.partition(Members::EMPTY);
             if stage > Stage::Elect {
-                self.make_final_requests();
+                self.make_final_requests(stage);
             }
             // The time to recover counts from the last action, so timeouts can't start later than that.
             timeouts_from = self.network.scenario.script.last().map_or(sim::Time::ZERO, |last| last.at);

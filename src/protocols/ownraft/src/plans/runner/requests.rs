@@ -35,7 +35,7 @@ impl Runner {
         self.network.wait(LATENCY + TICK);
     }
 
-    pub(super) fn make_final_requests(&mut self) {
+    pub(super) fn make_final_requests(&mut self, stage: Stage) {
         let Some(leader) = self.servers().max_by_key(|it| (it.fields.is_leader(), it.fields.term)).map(|it| it.id)
         else {
             return;
@@ -47,7 +47,7 @@ impl Runner {
         let Some(&(client, _)) = clients.first() else { return };
         // No other deposit has this amount, so it isn't taken for a retry.
         self.send_request(client, &Request::Deposit(1), leader);
-        if self.network.scenario.protocol.stage == Stage::Serve {
+        if stage == Stage::Serve {
             self.network.act(Action::Request { to: client.into(), op: Request::Read.to_op() });
         }
     }
