@@ -44,3 +44,19 @@ export async function freePorts(count) {
   await Promise.all(holders.map((holder) => once(holder.close(), 'close')));
   return ports;
 }
+
+/** Has a server listen on a port of 127.0.0.1, and returns it. Fails if the port is taken. */
+export async function bind(server, port) {
+  try {
+    await once(server.listen(port, '127.0.0.1'), 'listening');
+    return server;
+  } catch (cause) {
+    throw new Error(`this test needs port ${port} to be free: ${cause.message}`, { cause });
+  }
+}
+
+/** Fails if a fixed port is taken, which keeps a test from talking to a server that it didn't start. */
+export async function assertFree(port) {
+  const probe = await bind(createServer(), port);
+  await once(probe.close(), 'close');
+}

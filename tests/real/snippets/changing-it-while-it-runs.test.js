@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { after, before, test } from 'node:test';
-import { setTimeout as sleep } from 'node:timers/promises';
 import { startPostgres } from '../isolation/postgres.js';
+import { eventually } from './eventually.js';
 import { snippets } from './lessons.js';
 import { paste } from './psql.js';
 
@@ -48,12 +48,8 @@ test('once the constraint has moved, an order needs a buyer but no name', async 
 
 test('a waiting ALTER TABLE holds up readers until its lock_timeout, but VALIDATE runs beside a writer', async () => {
   const [long, migration, reader] = [await server.connect(), await server.connect(), await server.connect()];
-  const signal = AbortSignal.timeout(10_000);
-  const waiting = async (count) => {
-    while ((await long.query('SELECT FROM pg_locks WHERE NOT granted')).rowCount < count) {
-      await sleep(10, undefined, { signal });
-    }
-  };
+  const countWaiting = async () => (await long.query('SELECT FROM pg_locks WHERE NOT granted')).rowCount;
+  const waiting = (least) => eventually(countWaiting, (count) => count >= least);
   assert.deepEqual((await migration.query('SHOW lock_timeout')).rows, [{ lock_timeout: '0' }]);
 
   // Other sessions can't see a temporary table.

@@ -1,21 +1,21 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { eventually } from './eventually.js';
 import { shell, snippets } from './lessons.js';
 import { startScratchCluster } from './scratch-cluster.js';
 
 /** Repeats the printed command until its table has this many members and one leader. Returns the leader's row. */
 async function findLeader(memberCount) {
   const [, status] = snippets('electing-a-leader', 'sh');
-  const deadline = Date.now() + 60_000;
-  for (;;) {
+  const readStatus = async () => {
     const printed = await shell(status, {}, 30);
     const lines = printed.split('\n').filter((line) => line.startsWith('|'));
     const [head, ...body] = lines.map((line) => line.split('|').map((cell) => cell.trim()));
     const rows = body.map((row) => Object.fromEntries(head.map((name, nth) => [name, row[nth]])));
-    const leaders = rows.filter((row) => row['IS LEADER'] === 'true');
-    if (rows.length === memberCount && leaders.length === 1) return leaders[0];
-    assert.ok(Date.now() < deadline, printed);
-  }
+    return { printed, count: rows.length, leaders: rows.filter((row) => row['IS LEADER'] === 'true') };
+  };
+  const settled = await eventually(readStatus, ({ count, leaders }) => count === memberCount && leaders.length === 1);
+  return settled.leaders[0];
 }
 
 test('the status shows one leader, and another in a higher term once that one is stopped', async (t) => {

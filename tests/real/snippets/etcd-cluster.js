@@ -1,13 +1,11 @@
 // A scratch cluster of etcd, on free ports.
 
 import assert from 'node:assert/strict';
-import { setTimeout as sleep } from 'node:timers/promises';
 import { scratch } from '../processes.js';
 import { freePorts, serve } from '../servers.js';
 import { shell } from './lessons.js';
 
 export const etcd = process.env.ETCD ?? 'etcd';
-const patienceMs = 60_000;
 /** Longer than etcdctl's own timeout, so that a command that gets no response fails by itself. */
 const scriptLimitSeconds = 30;
 
@@ -41,15 +39,4 @@ export async function startCluster(t) {
       return { name, url, stop, run };
     }),
   );
-}
-
-/** Repeats `ask` until its result passes `accept`, and returns that result. */
-export async function eventually(ask, accept) {
-  const deadline = Date.now() + patienceMs;
-  for (;;) {
-    const result = await ask();
-    if (accept(result)) return result;
-    assert.ok(Date.now() < deadline, `still ${JSON.stringify(result)}`);
-    await sleep(200);
-  }
 }

@@ -1,21 +1,11 @@
 // Runs the lessons' proxy configurations in front of local web servers.
 // They use the ports that the lessons print, so run one test file at a time, as `npm test` does.
 
-import { once } from 'node:events';
 import { writeFileSync } from 'node:fs';
 import { createServer } from 'node:http';
 import process from 'node:process';
 import { scratch } from '../processes.js';
-import { serve } from '../servers.js';
-
-async function bind(server, port) {
-  try {
-    await once(server.listen(port, '127.0.0.1'), 'listening');
-    return server;
-  } catch (cause) {
-    throw new Error(`this test needs port ${port} to be free: ${cause.message}`, { cause });
-  }
-}
+import { assertFree, bind, serve } from '../servers.js';
 
 /** Starts an HTTP server that lasts until `stop()` or the end of the test. Fails if the port is taken. */
 export async function listenOn(t, port, handle) {
@@ -33,8 +23,7 @@ export async function listen(t, handle) {
 /** Runs a proxy for the length of the test. Returns a function that fetches a path's status and body. */
 export async function startProxy(t, port, command) {
   // Check the port first: HAProxy can share one, and requests mustn't reach somebody else's server.
-  const probe = await bind(createServer(), port);
-  await once(probe.close(), 'close');
+  await assertFree(port);
   const get = async (path) => {
     const response = await fetch(`http://127.0.0.1:${port}${path}`);
     return { status: response.status, body: await response.text() };

@@ -2,7 +2,7 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { setTimeout as sleep } from 'node:timers/promises';
+import { eventually } from './eventually.js';
 import { snippet } from './lessons.js';
 import { listenOn, startHaproxy } from './proxies.js';
 
@@ -55,8 +55,7 @@ test('HAProxy skips a server that fails fast', async (t) => {
   await listenOn(t, 18081, (request, response) => response.end());
   await listenOn(t, 18082, (request, response) => response.writeHead(500).end());
   const get = await startHaproxy(t, 18080, printed);
-  const signal = AbortSignal.timeout(15_000);
   const burst = () => Promise.all(Array.from({ length: 4 }, async () => (await get('/lamp')).status));
-  while ((await burst()).includes(500)) await sleep(200, undefined, { signal });
+  await eventually(burst, (statuses) => !statuses.includes(500));
   assert.deepEqual(await burst(), [200, 200, 200, 200]);
 });

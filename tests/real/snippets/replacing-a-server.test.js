@@ -6,7 +6,8 @@ import { test } from 'node:test';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { scratch } from '../processes.js';
 import { freePorts, serve } from '../servers.js';
-import { etcd, eventually, startCluster } from './etcd-cluster.js';
+import { etcd, startCluster } from './etcd-cluster.js';
+import { eventually } from './eventually.js';
 import { shell, snippets } from './lessons.js';
 
 const [check, remove, addLearner, status, promote] = snippets('replacing-a-server', 'sh');

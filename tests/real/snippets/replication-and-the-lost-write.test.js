@@ -6,23 +6,17 @@ import { chownSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { isDeepStrictEqual, promisify } from 'node:util';
+import { promisify } from 'node:util';
 import pg from 'pg';
 import { startPostgres } from '../isolation/postgres.js';
 import { scratch } from '../processes.js';
 import { freePorts, serve } from '../servers.js';
+import { eventuallyEquals } from './eventually.js';
 import { shell, snippet } from './lessons.js';
 import { paste } from './psql.js';
 
 const rows = async (client, text) => (await client.query({ text, rowMode: 'array' })).rows;
 const value = async (client, text) => (await rows(client, text))[0][0];
-
-/** Asks again until the answer is the expected one, for ten seconds at most. */
-async function eventually(ask, expected) {
-  const deadline = Date.now() + 10_000;
-  while (Date.now() < deadline && !isDeepStrictEqual(await ask(), expected)) await sleep(50);
-  assert.deepEqual(await ask(), expected);
-}
 
 /** Starts a standby of the server that `primary` is connected to. It listens only on a socket in a folder of its own. */
 async function startStandby(primary, name) {
@@ -70,22 +64,25 @@ test('a PostgreSQL commit waits for no standby by default, and for either of two
     assert.deepEqual(errors, []);
     return lines.sort();
   };
-  await eventually(report, ['b|async|0', 'c|async|0', 'on']);
+  await eventuallyEquals(report, ['b|async|0', 'c|async|0', 'on']);
 
   const either = 'ANY 1 (b, c)';
   await admin.query(`ALTER SYSTEM SET synchronous_standby_names = '${either}'`);
   await admin.query('SELECT pg_reload_conf()');
-  await eventually(report, [either, 'b|quorum|0', 'c|quorum|0', 'on']);
+  await eventuallyEquals(report, [either, 'b|quorum|0', 'c|quorum|0', 'on']);
 
   await b.stop();
   await order();
-  await eventually(report, [either, 'c|quorum|0', 'on']);
+  await eventuallyEquals(report, [either, 'c|quorum|0', 'on']);
 
   await c.stop();
-  await eventually(report, [either, 'on']);
+  await eventuallyEquals(report, [either, 'on']);
   await shop.query("BEGIN; SET LOCAL synchronous_commit = local; INSERT INTO orders VALUES ('hat'); COMMIT");
   const blocked = order();
-  await eventually(() => value(admin, "SELECT count(*)::int FROM pg_stat_activity WHERE wait_event = 'SyncRep'"), 1);
+  await eventuallyEquals(
+    () => value(admin, "SELECT count(*)::int FROM pg_stat_activity WHERE wait_event = 'SyncRep'"),
+    1,
+  );
   assert.equal(await Promise.race([blocked, sleep(1_000, 'still waiting')]), 'still waiting');
 
   const countOrders = () => value(admin, 'SELECT count(*)::int FROM orders');
@@ -112,7 +109,7 @@ test('Redis acknowledges a write that no replica has, and WAIT counts the copies
   const send = (...commands) => shell(`printf '${commands.join('\\n')}\\n' | redis-cli -h 127.0.0.1 -p ${primary}`);
   await start(primary, '--repl-diskless-sync-delay', 0);
   const backup = await start(replica, '--replicaof', '127.0.0.1', primary);
-  await eventually(() => send('SET order shoes', 'WAIT 1 500'), 'OK\n1\n');
+  await eventuallyEquals(() => send('SET order shoes', 'WAIT 1 500'), 'OK\n1\n');
   await backup.stop();
   assert.equal(await send('SET order boots', 'WAIT 1 100', 'GET order'), 'OK\n0\nboots\n');
 });

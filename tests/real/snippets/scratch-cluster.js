@@ -1,20 +1,11 @@
 // Starts the etcd cluster that the lesson on elections prints, and that later lessons use.
 
-import { once } from 'node:events';
-import { createServer } from 'node:net';
 import { scratch } from '../processes.js';
-import { serve } from '../servers.js';
+import { assertFree, serve } from '../servers.js';
 import { askHealth, etcd } from './etcd-cluster.js';
 import { snippets } from './lessons.js';
 
 const numbers = [1, 2, 3];
-
-/** The printed ports are fixed, so this keeps a test from talking to a server that it didn't start. */
-async function assertFree(port) {
-  const holder = createServer().listen(port, '127.0.0.1');
-  await once(holder, 'listening');
-  await once(holder.close(), 'close');
-}
 
 /** Resolves with the three members, and stops them when the test ends. */
 export async function startScratchCluster(t) {

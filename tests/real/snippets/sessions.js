@@ -1,16 +1,11 @@
 // Coordinates concurrent PostgreSQL sessions.
 
-import assert from 'node:assert/strict';
-import { setTimeout as sleep } from 'node:timers/promises';
+import { eventuallyEquals } from './eventually.js';
 
 /** Resolves once `waiter` is waiting for a lock of `holder`, which must not be running a statement. */
 export async function untilBlocked(waiter, holder) {
   const query = 'SELECT pg_backend_pid() = ANY (pg_blocking_pids($1)) AS blocked';
-  const deadline = Date.now() + 20_000;
-  while (!(await holder.query(query, [waiter.processID])).rows[0].blocked) {
-    assert.ok(Date.now() < deadline, 'the session never waited for the lock');
-    await sleep(5);
-  }
+  await eventuallyEquals(async () => (await holder.query(query, [waiter.processID])).rows, [{ blocked: true }]);
 }
 
 /** Returns the values of all rows in one list. */

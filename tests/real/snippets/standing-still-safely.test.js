@@ -1,8 +1,7 @@
 // The lesson's HAProxy configuration ejects one bad server, but fails open when more of them fail their check.
 
-import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { setTimeout as sleep } from 'node:timers/promises';
+import { eventuallyEquals } from './eventually.js';
 import { snippet } from './lessons.js';
 import { listenOn, startHaproxy } from './proxies.js';
 
@@ -33,13 +32,8 @@ async function startShop(t, config) {
 
 /** Waits until a batch of requests gets exactly these responses. */
 async function untilResponsesAre(ask, expected) {
-  const deadline = Date.now() + 30_000;
-  let responses;
-  do {
-    await sleep(200);
-    responses = [...new Set(await Promise.all(Array.from({ length: 9 }, ask)))].sort().join(' ');
-  } while (responses !== expected && Date.now() < deadline);
-  assert.equal(responses, expected);
+  const askBatch = async () => [...new Set(await Promise.all(Array.from({ length: 9 }, ask)))].sort().join(' ');
+  await eventuallyEquals(askBatch, expected);
 }
 
 test('the check ejects one server at most, but a dead server always leaves the rotation', async (t) => {

@@ -8,6 +8,7 @@ import pg from 'pg';
 import { startPostgres } from '../isolation/postgres.js';
 import { scratch } from '../processes.js';
 import { freePorts, serve } from '../servers.js';
+import { eventually } from './eventually.js';
 import { listen } from './proxies.js';
 
 describe('in node-postgres', () => {
@@ -41,7 +42,8 @@ describe('in node-postgres', () => {
       t.after(() => client.end());
       await admin.query('BEGIN; LOCK charges');
       await assert.rejects(client.query('INSERT INTO charges VALUES (30)'), error);
-      while (charges && !(await admin.query('SELECT FROM pg_locks WHERE NOT granted')).rowCount) await sleep(20);
+      const countWaiting = async () => (await admin.query('SELECT FROM pg_locks WHERE NOT granted')).rowCount;
+      if (charges) await eventually(countWaiting, (count) => count > 0);
       await admin.query('COMMIT');
       // This lock queues behind the insert, if that's still running.
       await admin.query('BEGIN; LOCK charges; COMMIT');
