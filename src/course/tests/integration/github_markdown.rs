@@ -240,3 +240,11 @@ fn a_footnote_is_folded_with_the_details_that_cite_it() {
     let (inside, after) = html.split_once("</details>").unwrap();
     assert!(inside.contains("Folded.") && after.contains("Shown."), "{html}");
 }
+
+#[test]
+fn a_footnote_that_a_summary_cites_is_not_folded() {
+    let text = "<details>\n<summary>\n\nA[^a]\n\n</summary>\n\nB[^b]\n\n</details>\n\n[^a]: Shown.\n\n[^b]: Folded.";
+    let html = read(text).html;
+    let (inside, after) = html.split_once("</details>").unwrap();
+    assert!(inside.contains("Folded.") && after.contains("Shown."), "{html}");
+}

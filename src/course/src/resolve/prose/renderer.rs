@@ -212,6 +212,10 @@ impl<'a> Renderer<'_, 'a> {
             ("summary", is_end) => {
                 // A click on a picture here should unfold the details, not open the picture.
                 cursor.is_in_link = !is_end;
+                // A summary shows while its details are folded, so its footnotes go outside them.
+                if is_end && let Some(first_number) = cursor.first_folded_footnotes.last_mut() {
+                    *first_number = self.next_footnote_number();
+                }
                 cursor.output.push_untrusted_tag(html);
             }
             ("table", false) => cursor.output.push_untrusted_tag(&format!("{TABLE_WRAPPER}{html}")),
