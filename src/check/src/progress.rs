@@ -3,7 +3,7 @@
 use core::mem;
 
 use registry::Run;
-use sim::Time;
+use sim::{Span, Time};
 
 use crate::facts::{Facts, QuotedEvents};
 use crate::finding::Finding;
@@ -38,6 +38,14 @@ impl Goal {
         }
     }
 
+    fn state_given(&self, finding: &Finding, at: Time) -> GoalState {
+        match (self, finding.holds) {
+            (Self::Reach(_), true) => GoalState::Reached(at),
+            (Self::Keep(_), false) if finding.is_known => GoalState::Lost(at),
+            _ => self.initial_state(),
+        }
+    }
+
     fn initial_state(&self) -> GoalState {
         match self {
             Self::Reach(_) => GoalState::Open,
@@ -65,15 +73,34 @@ impl GoalProgress {
                 continue;
             }
             let finding = facts.evaluate(goal.predicate());
-            *state = match (goal, finding.holds) {
-                (Goal::Reach(_), true) => GoalState::Reached(at),
-                (Goal::Reach(_), false) => GoalState::Open,
-                (Goal::Keep(_), false) if finding.is_known => GoalState::Lost(at),
-                (Goal::Keep(_), _) => GoalState::Kept,
-            };
+            *state = goal.state_given(&finding, at);
             *latest_finding = Some(finding);
         }
         self.quoted_events = facts.quoted_events;
+    }
+
+    /// After an update that followed a jump from `since`, bisects the jump for the multiple of `step` at which each newly
+    /// decided goal became so. No verdict changes, and the cursor ends where it was.
+    pub fn backdate<'g>(&mut self, goals: impl IntoIterator<Item = &'g Goal>, run: &mut Run, since: Time, step: Span) {
+        let now = run.cursor_time();
+        for ((state, _), goal) in self.goals.iter_mut().zip(goals) {
+            if !matches!(*state, GoalState::Reached(at) | GoalState::Lost(at) if at == now) {
+                continue;
+            }
+            let (mut undecided, mut decided) = (since.0 / step.0, now.0.div_ceil(step.0));
+            while undecided + 1 < decided {
+                let middle = undecided.midpoint(decided);
+                run.seek(Time(middle * step.0));
+                let facts = Facts::gather(run, [goal.predicate()], QuotedEvents::default());
+                let earlier = goal.state_given(&facts.evaluate(goal.predicate()), facts.at());
+                if earlier == goal.initial_state() {
+                    undecided = middle;
+                } else {
+                    (decided, *state) = (middle, earlier);
+                }
+            }
+            run.seek(now);
+        }
     }
 
     /// Returns each goal's state and its latest finding, which is `None` before the first update.

@@ -145,7 +145,7 @@ describe('in a lab', () => {
     await row.getByRole('button', { name: 'Run the partition' }).click();
     await plate.root.getByText('Challenge passed').first().waitFor();
     assert.deepEqual(await row.locator('[aria-pressed="true"]').allTextContents(), ['likes', 'edits', 'reads']);
-    await row.getByRole('button', { name: 'sales' }).click();
+    await row.getByRole('button', { name: 'purchases' }).click();
     await plate.root.getByText('Challenge passed').first().waitFor({ state: 'hidden' });
     await context.close();
   });

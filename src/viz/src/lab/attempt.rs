@@ -5,7 +5,7 @@ use labs::Challenge;
 use model::Op;
 use model::scenario::Scheduled;
 use registry::{Run, Scenario};
-use sim::{Action, Initiator, Time};
+use sim::{Action, Initiator, Span, Time};
 
 /// The notice for a solved challenge. The last goal reached, or the violated invariant, is shown after it.
 pub(crate) const PASSED_NOTICE: &str = "Solved.";
@@ -40,6 +40,8 @@ pub(crate) struct ReaderSolution {
 
 /// The interval between goal checks during playback, in simulated time.
 pub(super) const CHECK_INTERVAL_US: u64 = 20_000;
+/// A longer gap between two checks is a jump, after which the cursor doesn't tell when a goal was decided.
+const JUMP_MIN: Span = Span::from_millis(250);
 
 pub(super) fn goals(challenge: &Challenge) -> impl Iterator<Item = &Goal> + Clone {
     challenge.goals.iter().map(|g| &g.goal)
@@ -86,16 +88,20 @@ impl ChallengeAttempt {
 
     /// Checks the goals at the run's cursor.
     #[must_use]
-    pub(super) fn evaluate_goals(mut self, challenge: &Challenge, run: &Run) -> Self {
+    pub(super) fn evaluate_goals(mut self, challenge: &Challenge, run: &mut Run) -> Self {
         if run.current_branch() != self.branch {
             self.branch = run.current_branch();
             self.progress = Some(GoalProgress::new(goals(challenge)));
+            self.checked_at = Time::ZERO;
         }
-        self.checked_at = run.cursor_time();
+        let since = core::mem::replace(&mut self.checked_at, run.cursor_time());
         self.faults_used = count_reader_faults(run);
         self.is_over = run.cursor_time() >= run.end_time();
         if let Some(progress) = &mut self.progress {
             progress.update(goals(challenge), run);
+            if self.checked_at > since + JUMP_MIN {
+                progress.backdate(goals(challenge), run, since, Span(CHECK_INTERVAL_US));
+            }
         }
         let passed = self.progress.as_ref().is_some_and(GoalProgress::is_passed);
         if !passed || self.shows_solution {

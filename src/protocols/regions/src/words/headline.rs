@@ -36,6 +36,9 @@ impl Narrate for Regions {
                 let client = name(&id.client);
                 Narration::intermediate(format!("{client} has seen more than {me} knows of, so it has to wait."))
             }
+            Note::WriteConflict { key, .. } if is_overwritten_routinely(scene, event, key) => Narration::turning_point(
+                format!("{} changed {key} independently, which caused a conflict.", writers(scene, event)),
+            ),
             Note::WriteConflict { key, kept, lost } => Narration::turning_point(first_fitting_text([
                 format!(
                     "{} changed {key}: {} is shown, and {} is kept beside it.",
@@ -119,10 +122,20 @@ fn narrate_local_op(
         return None;
     }
     let (me, client) = (scene.name(who), scene.name(id.client));
+    let write = match op {
+        Op::Put { key, .. } if is_overwritten_routinely(scene, event, key) => format!("{key} edit"),
+        _ => op.to_string(),
+    };
     Narration::client_impact(first_fitting_text([
-        format!("{me} doesn't wait for agreement, so it accepts {client}'s {op} locally."),
+        format!("{me} doesn't wait for agreement, so it accepts {client}'s {write} locally."),
         format!("{me} doesn't wait for agreement, so it accepts the write locally."),
     ]))
+}
+
+/// Returns whether clients keep overwriting a key on their own. A headline would outlast any value that it named.
+fn is_overwritten_routinely(scene: &NarrationContext<'_, Regions>, event: &Event<Regions>, key: &str) -> bool {
+    let mut earlier = scene.op_history().iter().take_while(|record| record.invoke_event < event.id);
+    earlier.any(|record| record.op.is_write() && record.op.key() == Some(key) && !scene.was_user_requested(record))
 }
 
 /// Returns whether a node has lost peers, and has neither regained one nor restarted since.

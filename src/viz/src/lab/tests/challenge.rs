@@ -1,6 +1,6 @@
 //! Challenges: passed, lost, and what a reader may use for them.
 
-use check::{Goal, GoalProgress, Predicate};
+use check::{Goal, GoalProgress, GoalState, Predicate};
 use labs::NamedGoal;
 use labs::{Challenge, Lab, Size};
 use model::scenario::Scheduled;
@@ -154,4 +154,26 @@ fn a_solution_plays_past_a_violation_only_while_it_has_goals_left() {
         assert!((ms(2_100)..ms(2_200)).contains(&state.now()));
         assert_eq!(state.playing.get_untracked(), plays_on);
     }
+}
+
+#[test]
+fn a_goal_is_reached_at_the_same_time_in_small_steps_and_in_a_replay() {
+    let state = asked(Goal::Reach(Predicate::ElectionsAtLeast(1)));
+    let goal = || state.attempt.get().progress.unwrap().goals()[0].0;
+    let first = (0..1_000).step_by(20).map(ms).find(|at| {
+        state.seek(*at);
+        passed(&state)
+    });
+    state.seek(ms(3_000));
+    state.replay_with(&state.lab().scenario);
+    state.refresh();
+    assert_eq!((goal(), state.now()), (GoalState::Reached(first.unwrap()), ms(3_000)));
+}
+
+#[test]
+fn a_headline_names_no_value_that_clients_keep_overwriting() {
+    let state = crate::lab::fixture::solved_challenge_lab("thirty-seconds");
+    state.seek(ms(42_000));
+    let headline = crate::lab::hooks::headline(&state, state.now()).unwrap();
+    assert_eq!(headline.text, "Both sides changed profile independently, which caused a conflict.");
 }
