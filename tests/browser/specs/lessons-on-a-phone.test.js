@@ -13,9 +13,12 @@ const holdTheirContent = (all) => all.map((one) => {
   return fits;
 });
 
+/** A challenge's first switch. Other labs' controls may be below the window, so their title stands in. */
+const firstSwitch = '.has-challenge .row > *, .plate:not(.has-challenge) > .plate-head';
+
 visitEachLesson('a phone', {
   options: phone,
-  windows: [[390, 844], [390, 664, ['.plate-head', '.stage', '.now', '.play']]],
+  windows: [[390, 844], [390, 664, ['.plate-head', '.stage', '.now', '.play', firstSwitch]]],
   leastLabelPx: 11,
   checkMore: (t, page) => t.test('it names real systems, and their box and its code fit', async () => {
     const fits = await page.locator('.real, .code pre').evaluateAll(holdTheirContent);
