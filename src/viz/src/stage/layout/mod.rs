@@ -1,6 +1,7 @@
 //! The stage's layout: pure geometry computed from a [`View`], independent of elements, colours and protocols.
 
 mod arrangement;
+pub(crate) mod names;
 mod partition;
 mod ring;
 mod rows;
@@ -241,7 +242,12 @@ impl Scene {
         if let Some(arrange) = MAP_ARRANGEMENT.get() {
             arrange(frame, &mut at, &mut beside);
         }
-        let ring = if servers > DETAILED_NODES_MAX { ring } else { fitted_radius(&at, servers, ring) };
+        let ring = if servers > DETAILED_NODES_MAX {
+            ring
+        } else {
+            let most = fitted_radius(&at, servers, RING_RADIUS);
+            names::radius_for_names(view, frame, ring.min(most), most)
+        };
         let parts = connected_components(view);
         let cuts = cut_lines(view, &at, &parts, frame, ring);
         let mut scene = Self {

@@ -6,6 +6,7 @@
 use model::View;
 use sim::ProcessId;
 
+use super::names::radius_for_names;
 use super::partition::{connected_components, one_way_origin};
 use super::ring::linked_servers;
 use super::topology::hub_server;
@@ -24,6 +25,7 @@ const TOP_MARGIN: f32 = 2.0;
 const ROW_MIN: f32 = 40.0;
 const TIGHT_ROW_MIN: f32 = 27.0;
 const ROW_MAX: f32 = 124.0;
+const RING_RADIUS_MAX: f32 = 29.0;
 /// The gap between two sides, which holds a label on each side of the cut.
 const SIDE_GAP: f32 = 32.0;
 const TIGHT_SIDE_GAP: f32 = 28.0;
@@ -81,8 +83,12 @@ pub(super) fn lay_out_scene(view: &View, frame: Viewport) -> Scene {
     let top = header + (height - header - row * count as f32 - gaps * gap) / 2.0;
     // A cut doesn't change the size of the rings, as long as they fit their rows.
     let share = (height - HEADER_HEIGHT - SIDE_GAP) / count.max(1) as f32;
-    let ring =
-        (share * 0.38).min(width * 0.047).clamp(if share < 28.0 { 12.0 } else { 14.0 }, 29.0).min(row / 2.0).floor();
+    let ring = (share * 0.38)
+        .min(width * 0.047)
+        .clamp(if share < 28.0 { 12.0 } else { 14.0 }, RING_RADIUS_MAX)
+        .min(row / 2.0)
+        .floor();
+    let ring = radius_for_names(view, frame, ring, (share.min(row) / 2.0).min(RING_RADIUS_MAX));
 
     let mut at = vec![Point::default(); count];
     let (mut y, mut nth) = (top, 0);

@@ -161,3 +161,25 @@ fn a_lone_clients_link_to_the_nearest_row_is_long_enough_for_a_finger() {
         assert!(link.from.distance(link.to) >= 44.0, "{link:?}");
     }
 }
+
+#[test]
+fn rings_grow_for_names_on_a_projector() {
+    use reactive_graph::prelude::*;
+
+    use crate::lab::fixture::{two_leaders_lab, unscripted_lab};
+    use crate::lab::viewport::Layout;
+
+    let mut lab = two_leaders_lab(labs::Size::Small);
+    lab.scenario.nodes = (1..=5).map(|nth| format!("broker-{nth}")).collect();
+    let state = unscripted_lab(lab);
+    state.seek(model::testing::ms(1_000));
+    for layout in [Layout::Ring, Layout::Map, Layout::Rows] {
+        state.viewport.set(Viewport::WIDE.with_layout(layout, 731, 349));
+        let picture = || crate::stage::picture::Picture::of(&state, state.viewport.get(), None).draw_svg("").0;
+        let (drawn, faults) = crate::canvas::audit::audit(picture);
+        assert!(
+            faults.is_empty() && !drawn.contains("…1<") && !drawn.contains(">brok1<"),
+            "{layout:?}: {faults:?} {drawn}"
+        );
+    }
+}

@@ -3,7 +3,7 @@
 use core::f32::consts::TAU;
 
 use maud::{Markup, html};
-use model::view::{NodeView, Role, RoleDetail, Status, View};
+use model::view::{NodeKind, NodeView, Role, RoleDetail, Status, View};
 use model::words::epoch_ring_label;
 
 use super::ReplicaScene;
@@ -12,19 +12,16 @@ use crate::canvas::symbols::{draw_fault_badge, fault_badge_circle};
 use crate::canvas::{Anchor, Canvas, Point, Rect, TextStyle, Wording, point};
 use crate::dom::number::{Coord, sin_cos};
 use crate::stage::layout::Scene;
+use crate::stage::layout::names::name_room;
 use crate::stage::node::timer_arc_path;
 
 /// The width of an abbreviated name, in rows that have no rings.
 const SHORT_NAME_WIDTH: f32 = 90.0;
 
-/// Returns the width that a name can take in a ring.
-fn name_room(radius: f32) -> f32 {
-    radius * 1.7
-}
-
 /// Returns each server's name as its ring shows it.
 pub(super) fn abbreviations(view: &View, scene: &Scene) -> Vec<String> {
-    let width = if scene.ring_radius > 0.0 { name_room(scene.ring_radius) } else { SHORT_NAME_WIDTH };
+    let width =
+        if scene.ring_radius > 0.0 { name_room(NodeKind::Service, scene.ring_radius) } else { SHORT_NAME_WIDTH };
     let metrics = scene.viewport.metrics();
     view.nodes.iter().map(|node| metrics.abbreviate(TextStyle::SMALL_NAME, width, &node.name, &view.nodes)).collect()
 }
@@ -57,7 +54,7 @@ impl ReplicaScene {
         let epoch = epoch_ring_label(view.epoch_word, node.epoch);
         let is_candidate = is_up && node.role == Role::Candidate && !election.voters.is_empty();
         let voters = election.deciding_voters(election.votes);
-        let (at, room) = (self.scene.position(node.id), point(name_room(radius), 2.0 * radius));
+        let (at, room) = (self.scene.position(node.id), point(name_room(NodeKind::Service, radius), 2.0 * radius));
         let name = canvas.metrics.fit_name(self.short_server_name(node.id), "", room).unwrap_or_default();
         let badge = fault_badge_circle(Rect::around(Point::default(), radius, radius));
         let has_badge = node.status != Status::Up && !self.is_unstarted(node);

@@ -9,6 +9,7 @@ use sim::Time;
 use crate::canvas::symbols::{cylinder_path, draw_fault_badge, fault_badge_circle, pipe_path};
 use crate::canvas::{Anchor, Canvas, Point, Rect, TextStyle, Wording, point};
 use crate::dom::number::Coord;
+use crate::stage::layout::names::name_room;
 use crate::stage::layout::{RING_RADIUS, Scene};
 use crate::stage::node::{heartbeat_tick_paths, timer_arc_path, timer_start_path};
 
@@ -24,10 +25,6 @@ fn has_two_lines(scene: &Scene) -> bool {
     !scene.is_crowd() && scene.ring_radius >= TWO_LINE_RADIUS_MIN
 }
 
-fn name_width(node: &NodeView, scene: &Scene) -> f32 {
-    scene.ring_radius * if node.kind == NodeKind::Service { 1.7 } else { 1.55 }
-}
-
 /// Returns a server's name as its mark shows it, if all of it fits there.
 pub(super) fn whole_name(node: &NodeView, scene: &Scene) -> Option<Wording> {
     let (radius, metrics) = (scene.ring_radius, scene.viewport.metrics());
@@ -38,7 +35,7 @@ pub(super) fn whole_name(node: &NodeView, scene: &Scene) -> Option<Wording> {
         (7.0, 1.0, TextStyle::SMALL_NAME),
     ];
     let (.., style) = styles.into_iter().find(|(radius_min, share, style)| {
-        radius >= *radius_min && metrics.width(*style, &node.name) <= share * name_width(node, scene)
+        radius >= *radius_min && metrics.width(*style, &node.name) <= share * name_room(node.kind, scene.ring_radius)
     })?;
     Some(Wording::new(style, &node.name))
 }
@@ -70,7 +67,7 @@ pub(super) fn draw_badge(node: &NodeView, scene: &Scene) -> Markup {
 }
 
 fn draw_name_and_epoch(node: &NodeView, scene: &Scene, view: &View, canvas: &mut Canvas) -> Markup {
-    let (style, width) = (TextStyle::SMALL_NAME, name_width(node, scene));
+    let (style, width) = (TextStyle::SMALL_NAME, name_room(node.kind, scene.ring_radius));
     let mut words = whole_name(node, scene).unwrap_or_else(|| {
         let width = if scene.ring_radius < 9.0 { 0.0 } else { width };
         Wording::new(style, &canvas.metrics.abbreviate(style, width, &node.name, &view.nodes))
