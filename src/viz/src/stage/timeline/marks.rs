@@ -41,6 +41,7 @@ pub(super) enum Verb {
     Promote,
     Remove,
     HandOver,
+    Reconfigure,
     Refused,
 }
 
@@ -52,6 +53,7 @@ impl Verb {
             Self::Promote => "promote",
             Self::Remove => "remove",
             Self::HandOver => "hand over to",
+            Self::Reconfigure => "change",
             Self::Refused => "refused",
         }
     }
@@ -156,20 +158,26 @@ fn membership_marks(story: &RunOverview, now: Time) -> Vec<Mark<'static>> {
     let mut learners = Members::EMPTY;
     let mark = |step: &CommandMark| {
         let (verb, sign, server, suffix) = match step.command {
-            Admin::AddLearner(id) => (Verb::Add, "+", id, " as learner"),
-            Admin::AddVoter(id) => (if learners.contains(id) { Verb::Promote } else { Verb::Add }, "+", id, ""),
-            Admin::Remove(id) => (Verb::Remove, "−", id, ""),
-            Admin::TransferLeader(id) => (Verb::HandOver, "to ", id, ""),
-            Admin::Reconfigure(_) | Admin::CompactLog | Admin::TargetedByRole(..) => return None,
+            Admin::AddLearner(id) => (Verb::Add, "+", Some(id), " as learner"),
+            Admin::AddVoter(id) => (if learners.contains(id) { Verb::Promote } else { Verb::Add }, "+", Some(id), ""),
+            Admin::Remove(id) => (Verb::Remove, "−", Some(id), ""),
+            Admin::TransferLeader(id) => (Verb::HandOver, "to ", Some(id), ""),
+            Admin::Reconfigure(_) => (Verb::Reconfigure, "new ", None, ""),
+            Admin::CompactLog | Admin::TargetedByRole(..) => return None,
         };
-        let name = &story.server_lanes.get(server.index())?.name;
+        let name = match server {
+            Some(id) => story.server_lanes.get(id.index())?.name.as_str(),
+            None => "voters",
+        };
         let adds_learner = matches!(step.command, Admin::AddLearner(_));
         let short_label = if adds_learner { "learner".to_owned() } else { [sign, name].concat() };
         let long_label = [verb.label(), " ", name, suffix].concat();
         let (verb, short_label, long_label, rank) = if step.is_refused {
             (Verb::Refused, "refused".to_owned(), ["refused: ", &long_label].concat(), Rank::Minor)
         } else {
-            learners = if adds_learner { learners.with(server) } else { learners.without(server) };
+            if let Some(server) = server {
+                learners = if adds_learner { learners.with(server) } else { learners.without(server) };
+            }
             (verb, short_label, long_label, Rank::Command)
         };
         let title = Cow::Owned(long_label.clone());
@@ -381,6 +389,20 @@ mod tests {
             drawn.contains(">link delay<") && drawn.contains("y1=\"39\"") && !drawn.contains("y1=\"15\""),
             "{drawn}"
         );
+    }
+
+    #[test]
+    fn a_joint_change_is_labelled_rather_than_the_commands_that_it_blocks() {
+        let state = crate::lab::fixture::course_lab("two-at-once");
+        state.seek(ms(1_300));
+        let op = Op::Admin(Admin::Reconfigure((0..5).map(sim::ProcessId).collect()));
+        assert!(state.apply_action(Action::Request { to: A.into(), op }));
+        state.seek(ms(4_500));
+        for width in [290.0, 600.0] {
+            state.timeline_px.set(width);
+            let drawn = draw_actions_layer(&state).0;
+            assert!(drawn.contains(" voters</text>") && !drawn.contains("halo\">refused"), "{drawn}");
+        }
     }
 
     #[test]
