@@ -11,6 +11,8 @@ use crate::dom::number::Coord;
 pub(crate) const PERSON_PATH: &str = "M-9 12-5-1H5L9 12ZM-5-7a5 5 0 1 0 10 0a5 5 0 1 0-10 0Z";
 /// Half of a person's width and height.
 pub(crate) const PERSON_HALF_SIZE: f32 = 13.0;
+/// The mark of a value above a chart's scale.
+pub(crate) const OFF_SCALE_PATH: &str = "M0-6 6 5H-6Z";
 
 /// Returns the outline of a database. `lid` is half the height of its lid.
 pub(crate) fn cylinder_path(bounds: Rect, lid: f32) -> String {

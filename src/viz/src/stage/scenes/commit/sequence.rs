@@ -6,7 +6,7 @@ use sim::ProcessId;
 
 use super::rows::Rows;
 use super::{Lanes, draw_padlock};
-use crate::canvas::{Anchor, Label, Priority, TextStyle, Wording, point};
+use crate::canvas::{Anchor, Label, Point, Priority, TextStyle, Wording, point};
 use crate::stage::scenes::scene_canvas::SceneCanvas;
 use crate::stage::scenes::trace::marks::{self, Arrows, OUTAGE_HALF_WIDTH};
 
@@ -145,6 +145,7 @@ fn add_arrow(
         let is_beside = |lane| lane != CommitLane::Middle && [other.from.0, other.to.0].contains(&lane);
         (is_beside(arrow.from.0) || is_beside(arrow.to.0)) && other.from.1 + other.to.1 == arrow.from.1 + arrow.to.1
     });
+    let label = Label::new(TextStyle::MUTED.class("halo"), &[arrow.text]);
     let least_height = if has_words(arrow.to) { 32.0 } else { 24.0 };
     let at = if rows.height >= least_height && arrow.to.1 == arrow.from.1 + 1 && is_alone {
         point(from.x.midpoint(to.x), rows.row_y(arrow.from.1).midpoint(rows.row_y(arrow.to.1)))
@@ -152,10 +153,25 @@ fn add_arrow(
         // A decision that is long on its way is named near its end, clear of the coordinator's words.
         from.lerp(to, 0.68)
     } else {
+        if is_alone && !arrow.is_lost {
+            let anchors = if arrow.to.0 == CommitLane::Middle {
+                anchors_by_database(from, to)
+            } else {
+                anchors_by_database(to, from)
+            };
+            canvas.label(anchors.into_iter().fold(label, Label::at).priority(Priority::Low));
+        }
         return;
     };
-    let label = Label::new(TextStyle::MUTED.class("halo"), &[arrow.text]);
     canvas.label(label.at(Anchor::middle(at)).at(Anchor::middle(from.lerp(to, 0.35))));
+}
+
+/// Returns the places for a crowded arrow's label: near its end at a database, away from the coordinator's words, and
+/// above or below that end, so that a request and its response can both have one.
+fn anchors_by_database(end: Point, other_end: Point) -> [Anchor; 4] {
+    let (inwards, away) = ((other_end.x - end.x).signum(), (other_end.y - end.y).signum());
+    let align = if inwards > 0.0 { Anchor::start } else { Anchor::end };
+    [(9.0, 9.0), (9.0, 6.0), (9.0, 3.0), (0.0, 10.0)].map(|(x, y)| align(point(end.x + inwards * x, end.y + away * y)))
 }
 
 fn draw_step(canvas: &mut SceneCanvas<'_>, step: &CommitStep, lanes: Lanes, rows: &Rows) {

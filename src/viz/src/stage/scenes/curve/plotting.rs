@@ -3,6 +3,7 @@
 use maud::html;
 
 use super::dots::Dot;
+use crate::canvas::symbols::OFF_SCALE_PATH;
 use crate::canvas::{Anchor, Label, Plot, Point, Priority, Rect, TextStyle, point};
 use crate::stage::scenes::scene_canvas::SceneCanvas;
 
@@ -11,8 +12,6 @@ pub(super) const CHART_HEIGHT_MIN: f32 = 100.0;
 const DOT_RADIUS: f32 = 5.0;
 /// A measurement is square, because a disc is a request.
 const MEASURED_PATH: &str = "M-4.5-4.5h9v9h-9Z";
-/// The mark of a value above the scale.
-const OFF_SCALE_PATH: &str = "M0-6 6 5H-6Z";
 
 /// An axis, from zero.
 pub(super) struct Axis<'a> {

@@ -6,6 +6,7 @@ use model::view::Unit;
 use model::view::scene::{CostCurve, PipelineView};
 
 use super::design_name;
+use crate::canvas::symbols::OFF_SCALE_PATH;
 use crate::canvas::{Anchor, Label, Plot, Point, Priority, Rect, Scale, TextStyle, Wording, point};
 use crate::stage::scenes::scene_canvas::SceneCanvas;
 
@@ -89,8 +90,26 @@ pub(super) fn draw(canvas: &mut SceneCanvas<'_>, view: &PipelineView, figures: &
             canvas.reserve(Rect::around(at, 4.0, 4.0));
         }
     }
-    if view.curves.len() != 2 {
-        draw_curve_values(canvas, last, chart, view.teams);
+    match &view.curves[..] {
+        [one, split] => draw_costs_above_scale(canvas, [one, split], chart, view.teams),
+        _ => draw_curve_values(canvas, last, chart, view.teams),
+    }
+}
+
+/// Marks the costs that are too high for the chart at its upper edge, with their amounts, the higher one first.
+fn draw_costs_above_scale(canvas: &mut SceneCanvas<'_>, curves: [&CostCurve; 2], chart: Chart, teams: f32) {
+    let mut costs = [0, 1].map(|nth| (cost_at(curves[nth], teams), HUES[nth]));
+    if costs[0].0 < costs[1].0 {
+        costs.reverse();
+    }
+    for ((cost, hue), depth) in costs.into_iter().filter(|(cost, _)| *cost > chart.max_cost).zip([0.0, 15.0]) {
+        let at = point(chart.plot.x.at(teams), chart.plot.area().top + depth);
+        let mark = Rect::around(at, 6.0, 6.0);
+        canvas.symbol(&["solid ", hue].concat(), at, OFF_SCALE_PATH);
+        canvas.reserve(mark);
+        let label = Label::new(TextStyle::STRONG.class("halo"), &[format_amount(cost)]);
+        canvas.label(label.at(Anchor::right_of(mark)).at(Anchor::left_of(mark)).priority(Priority::High));
+        canvas.add_to_key(html! { path.solid.t0 d=(OFF_SCALE_PATH) {} }, "above the scale");
     }
 }
 

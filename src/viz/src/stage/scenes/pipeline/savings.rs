@@ -65,8 +65,8 @@ pub(super) fn draw(canvas: &mut SceneCanvas<'_>, view: &PipelineView, figures: &
         };
         canvas.label(line(style.larger(2), top + height - 8.0, &[verdict]));
     } else if room >= HEIGHT_MIN {
-        let texts = [("splitting ", &bars[0]), ("and ", &bars[1])]
-            .map(|(start, bar)| [start, bar.verb, " ", &price(bar.total())].concat());
+        let texts = [("splitting ", &bars[0], ""), ("and ", &bars[1], ", on average")]
+            .map(|(start, bar, end)| [start, bar.verb, " ", &price(bar.total()), end].concat());
         let left =
             from.x + texts.iter().map(|text| canvas.text_width(TextStyle::STRONG, text)).fold(0.0, f32::max) + 8.0;
         for ((nth, bar), words) in (0_u8..).zip(&bars).zip(texts) {

@@ -5,10 +5,11 @@ use model::testing::ms;
 use reactive_graph::prelude::*;
 use sim::{Action, ProcessId, Time};
 
-use super::legibility::assert_legible;
+use super::legibility::{assert_legible, faults_at, missing_parts};
 use super::{lab, labs};
 use crate::lab::fixture::start_lab_with_settings;
 use crate::lab::state::{LabState, Selection};
+use crate::lab::viewport::Viewport;
 
 #[test]
 fn the_sizes_that_were_tried_fit_under_the_grid() {
@@ -83,4 +84,23 @@ fn a_long_transfer_keeps_its_first_messages() {
     let state = lab("in-doubt", &[("commit.crash", "after_logging")]);
     state.seek(ms(8_000));
     assert_legible(&state, &["Ana pays Ben €30", "PREPARE", "log: commit", "C crashes", "COMMIT"]);
+}
+
+#[test]
+fn a_phone_keeps_offsets_message_names_and_costs() {
+    let cases = [
+        (lab("a-normal-day", &[]), 4_000, [">5<", ">10<", ">15<"]),
+        (lab("in-doubt", &[]), 10_000, [">prepare<", ">yes<", ">abort<"]),
+        (
+            lab("the-bill", &[("clients.Teams.write_every", "12ms")]),
+            1_000,
+            ["M<", crate::canvas::symbols::OFF_SCALE_PATH, "on average<"],
+        ),
+    ];
+    let mut faults = Vec::new();
+    for (state, at, parts) in cases {
+        state.seek(ms(at));
+        faults.extend(faults_at(&state, Viewport::NARROW, (354, 300), &|markup| missing_parts(markup, &parts)));
+    }
+    assert!(faults.is_empty(), "{faults:#?}");
 }

@@ -228,6 +228,7 @@ fn draw_partition(canvas: &mut SceneCanvas<'_>, nth: usize, partition: &Partitio
     }
     canvas.reserve(Rect { left: row.left, top: row.top, right: row.record_x(end), bottom: row.top + row.cell_height });
     let spare = row.pitch - canvas.text_width(TextStyle::STRONG, &end.to_string());
+    let (has_room_in_cells, is_labelled) = (spare >= 2.0 && row.cell_height >= 14.0, height >= 70.0);
     for (offset, record) in row.visible_records(partition) {
         let (class, style, meaning) = match record {
             _ if offset < committed => ("solid t1", TextStyle::STRONG.class("on-solid t1"), "committed"),
@@ -241,14 +242,17 @@ fn draw_partition(canvas: &mut SceneCanvas<'_>, nth: usize, partition: &Partitio
         canvas.rect(class, point(x + gap, row.top), point(x + row.pitch - gap, row.top + row.cell_height));
         // The numbers of waiting records are thinned out if they would run together.
         let is_thinned = spare < 5.5 && meaning.is_empty() && !offset.is_multiple_of(5);
-        if spare >= 2.0 && !is_thinned && row.cell_height >= 14.0 {
+        if has_room_in_cells && !is_thinned {
             canvas.text(style, Anchor::middle(point(x + row.pitch / 2.0, row.middle_y())), &offset.to_string());
+        } else if !has_room_in_cells && is_labelled && offset.is_multiple_of(5) {
+            let label = Label::new(TextStyle::MUTED.class("halo"), &[offset.to_string()]);
+            canvas.label(label.at(Anchor::start(point(x + 2.0, row.top - 1.0)).by_bottom()).priority(Priority::Low));
         }
         if !meaning.is_empty() {
             canvas.explain_cell(class, meaning);
         }
     }
-    let (x, is_labelled) = (row.record_x(committed), height >= 70.0);
+    let x = row.record_x(committed);
     let bar_top = row.top - if is_labelled { 24.0 } else { 3.0 };
     canvas.line("stop t0", point(x, bar_top), point(x, row.top + row.cell_height + 2.0));
     if is_labelled {
@@ -268,7 +272,9 @@ fn draw_partition(canvas: &mut SceneCanvas<'_>, nth: usize, partition: &Partitio
         }
     }
     if let Some(position) = next_offset(partition) {
-        canvas.symbol("solid t0", point(row.record_x(position) + row.pitch / 2.0, row.top), OFFSET_POINTER_PATH);
+        let tip = point(row.record_x(position) + row.pitch / 2.0, row.top);
+        canvas.symbol("solid t0", tip, OFFSET_POINTER_PATH);
+        canvas.reserve(Rect::around(point(tip.x, tip.y - 4.0), 4.0, 4.0));
     }
 }
 
