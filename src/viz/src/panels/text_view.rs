@@ -16,6 +16,7 @@ use crate::lab::snapshot::Snapshot;
 use crate::lab::state::LabState;
 use crate::stage::handle::LabHandle;
 use crate::stage::scenes::ring::queues;
+use crate::stage::scenes::unused_servers;
 use crate::stage::words;
 
 /// The number of lines that the log shows at first, and that *Earlier* adds.
@@ -38,7 +39,10 @@ pub(crate) fn render_state_description(state: &LabState) -> Markup {
     }
     let snapshot = state.snapshot.get();
     let names = words::process_names(&snapshot.view);
-    html! { @for sentence in words::describe_view(&snapshot.view).into_iter().chain(queues::describe_queues(state)) { li { (words::render_with_styled_names(&sentence, &names)) } } }
+    let unused = unused_servers(state);
+    let sentences =
+        words::describe_view(&snapshot.view, &unused).into_iter().chain(queues::describe_queues(state, &unused));
+    html! { @for sentence in sentences { li { (words::render_with_styled_names(&sentence, &names)) } } }
 }
 
 /// Lists the latest events, as buttons that go to their moments.
@@ -273,5 +277,20 @@ fn sync_log_visibility(handle: &LabHandle, printed: bool) {
     let read = printed || handle.figure.query_selector("details.alt[open]").is_ok_and(|words| words.is_some());
     if read != (handle.state.log_line_count.get_untracked() > 0) {
         handle.state.log_line_count.set(if read { LOG_LINES_PER_PAGE } else { 0 });
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn spare_machines_are_described_only_as_not_in_use() {
+        let state = crate::lab::fixture::course_lab("the-autoscaler");
+        state.log_line_count.set(1);
+        state.seek(model::testing::ms(100));
+        let text = render_state_description(&state).0;
+        let lines: Vec<_> = text.split("<li>").filter(|line| line.contains('Z')).collect();
+        assert!(matches!(lines[..], [line] if line.starts_with("Not in use") && !line.contains("Control")), "{text}");
     }
 }

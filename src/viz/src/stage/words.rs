@@ -110,9 +110,10 @@ pub(crate) fn short_leaders_text(view: &View) -> String {
 }
 
 /// Describes everything on the stage, for the text view.
-pub(crate) fn describe_view(view: &View) -> Vec<String> {
+pub(crate) fn describe_view(view: &View, unused: &[ProcessId]) -> Vec<String> {
     let names = process_names(view);
-    let all = visible_servers(view);
+    let mut all = visible_servers(view);
+    all.retain(|id| !unused.contains(id));
     let who = member_names(&names, &all);
     let there = format!(
         "At {} there are {}: {who}. {}",
@@ -121,6 +122,9 @@ pub(crate) fn describe_view(view: &View) -> Vec<String> {
         leaders_text(view)
     );
     let mut sentences = vec![there.trim_end().to_owned()];
+    if !unused.is_empty() {
+        sentences.push(format!("Not in use: {}.", member_names(&names, unused)));
+    }
     for c in &view.cuts {
         let by = if c.author == Initiator::Reader { "you cut" } else { "the lesson cut" };
         let sides: Vec<String> = c.sides.iter().map(|s| member_names(&names, s)).collect();
@@ -136,7 +140,7 @@ pub(crate) fn describe_view(view: &View) -> Vec<String> {
         let sides: Vec<String> = parts.iter().map(|s| member_names(&names, s)).collect();
         sentences.push(format!("The network is in {} pieces: {}.", parts.len(), sides.join("; ")));
     }
-    sentences.extend(view.nodes.iter().filter(|n| !n.hidden).map(|n| {
+    sentences.extend(view.nodes.iter().filter(|n| all.contains(&n.id)).map(|n| {
         let timer = n.election_timer.filter(|_| n.heartbeat_timer.is_none() && n.status == Status::Up);
         let waits = timer.map(|t| format!(" Its timer runs out in {} ms.", t.fires_at.since(view.at).0 / 1_000));
         format!("{}{}", node_accessible_name(n, view.epoch_word), waits.unwrap_or_default())

@@ -40,17 +40,18 @@ use core::cell::RefCell;
 
 use maud::Markup;
 use reactive_graph::prelude::*;
-use sim::Time;
+use sim::{ProcessId, Time};
 
 pub use self::trace::step_row::draw_step_row;
 use crate::lab::state::LabState;
 use crate::lab::viewport::Viewport;
 use crate::stage::illustration::{Illustrate, Illustration};
 
-/// The scenes of one chunk. Both functions return `None` for a lab whose scene is in another.
+/// The scenes of one chunk. Its functions return `None` for a lab whose scene is in another.
 pub struct SceneSet {
     draw: Illustrate,
     render_figures: fn(&LabState) -> Option<Markup>,
+    unused_servers: fn(&LabState) -> Option<Vec<ProcessId>>,
 }
 
 thread_local! {
@@ -90,6 +91,11 @@ pub fn render_scene_statistics(state: &LabState) -> Markup {
     // It has to follow the run even while the settings allow no scene.
     state.snapshot.track();
     LOADED_SETS.with_borrow(|sets| sets.iter().find_map(|set| (set.render_figures)(state))).unwrap_or_default()
+}
+
+/// Returns the spare machines that the scene leaves out, because nobody has started them.
+pub(crate) fn unused_servers(state: &LabState) -> Vec<ProcessId> {
+    LOADED_SETS.with_borrow(|sets| sets.iter().find_map(|set| (set.unused_servers)(state))).unwrap_or_default()
 }
 
 /// Returns the marks that are in the scene, each with its meaning.

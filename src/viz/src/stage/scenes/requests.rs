@@ -12,7 +12,7 @@ use crate::stage::figures::render_run_statistics;
 use crate::stage::illustration::Illustration;
 
 /// The chunk `request_scenes`.
-pub static SCENES: SceneSet = SceneSet { draw, render_figures };
+pub static SCENES: SceneSet = SceneSet { draw, render_figures, unused_servers: |_| None };
 
 fn current_scene(state: &LabState) -> Option<SceneView> {
     let kind = state.lesson_text.stake.scene_anywhere().filter(|kind| kind.follows_requests())?;

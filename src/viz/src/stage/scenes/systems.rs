@@ -4,6 +4,7 @@ use labs::Drawing;
 use maud::{Markup, html};
 use model::view::scene::{MapLayout, SceneKind, SceneView};
 use reactive_graph::prelude::*;
+use sim::ProcessId;
 
 use super::scene_canvas::SceneCanvas;
 use super::{
@@ -16,7 +17,7 @@ use crate::stage::figures::render_run_statistics;
 use crate::stage::illustration::Illustration;
 
 /// The chunk `scenes`.
-pub static SCENES: SceneSet = SceneSet { draw, render_figures };
+pub static SCENES: SceneSet = SceneSet { draw, render_figures, unused_servers };
 
 fn current_scene(state: &LabState) -> Option<SceneView> {
     let kind = state.lesson_text.stake.scene_anywhere().filter(|kind| !kind.follows_requests())?;
@@ -66,4 +67,14 @@ fn render_figures(state: &LabState) -> Option<Markup> {
     } else {
         figures
     })
+}
+
+fn unused_servers(state: &LabState) -> Option<Vec<ProcessId>> {
+    let SceneView::Zones(view) = current_scene(state)? else { return None };
+    let machines = || view.zones.iter().flat_map(|zone| &zone.machines).map(|machine| machine.load.id);
+    let snapshot = state.snapshot.get();
+    // The zones show only the tier behind the load balancer. A server's epoch is its tier.
+    let tier = snapshot.node(machines().next()?)?.epoch;
+    let pool = snapshot.view.nodes.iter().filter(|node| node.epoch == tier).map(|node| node.id);
+    Some(pool.filter(|id| machines().all(|used| used != *id)).collect())
 }

@@ -59,10 +59,11 @@ pub(crate) fn draw_overlay(all: &[ServerRequests], view: &View, frame: Viewport,
 }
 
 /// Describes the requests in sentences: `Requests at work: A 7 of 16.`
-pub(crate) fn describe_queues(state: &LabState) -> Vec<String> {
+pub(crate) fn describe_queues(state: &LabState, unused: &[sim::ProcessId]) -> Vec<String> {
     let (snapshot, all) = (state.snapshot.get(), state.server_requests());
     let up: Vec<(&str, &ServerRequests)> = all
         .iter()
+        .filter(|one| !unused.contains(&one.server))
         .filter_map(|one| Some((snapshot.node(one.server).filter(|n| n.status.is_up_or_paused())?.name.as_str(), one)))
         .collect();
     let each = |what: &str, of: &dyn Fn(&ServerRequests) -> Option<String>| {
