@@ -217,7 +217,7 @@ const isSoon = plate => {
 
 let landing;   // the plate that a link has led to
 due.then(() => {
-  for (const plate of document.querySelectorAll('[data-lab], [data-board]')) if (plate !== landing) near.observe(plate);
+  for (const plate of document.querySelectorAll('[data-lab]:not([data-mounted]), [data-board]')) if (plate !== landing) near.observe(plate);
   const first = document.querySelector('main [data-lab]');
   // If that fails, it is tried again, and told, when the lab is mounted.
   if (first && isSoon(first) && !navigator.connection?.saveData) instantiate(first.dataset.code).catch(() => {});

@@ -4,6 +4,7 @@
 import { defaultKeymap, history, historyKeymap, indentWithTab } from '@codemirror/commands';
 import { bracketMatching, HighlightStyle, indentOnInput, StreamLanguage, syntaxHighlighting } from '@codemirror/language';
 import { clike } from '@codemirror/legacy-modes/mode/clike';
+import { searchKeymap } from '@codemirror/search';
 import { StateEffect, StateField } from '@codemirror/state';
 import { Decoration, EditorView, keymap, lineNumbers, WidgetType } from '@codemirror/view';
 import { tags } from '@lezer/highlight';
@@ -30,6 +31,12 @@ const theme = EditorView.theme({
   '.cm-scroller': { font: 'inherit' },
   '.cm-content': { caretColor: 'var(--ink)' },
   '.cm-gutters': { border: '0', paddingInline: '.4rem', background: 'var(--plate)', color: 'var(--ink-3)' },
+  '.cm-panels': { zIndex: '1', borderColor: 'var(--ink-4)', background: 'var(--wash)', color: 'var(--ink)', fontFamily: 'var(--sans)' },
+  '.cm-panel.cm-search :is(.cm-textfield, .cm-button)': { minHeight: '1.75rem', border: '1px solid var(--ink-4)', background: 'var(--plate)', color: 'inherit', font: 'inherit' },
+  '.cm-panel.cm-search label': { display: 'inline-flex', alignItems: 'center', minHeight: '1.5rem', fontSize: 'inherit' },
+  '.cm-panel.cm-search [name=close]': { width: '1.5rem', height: '1.5rem', color: 'inherit' },
+  '.cm-searchMatch': { background: 'var(--wash)', outline: '1px solid var(--ink-4)' },
+  '.cm-searchMatch-selected': { outline: '2px solid var(--ink)' },
   '.has-run': { boxShadow: 'inset 3px 0 var(--ink-4)' },
   '.is-running': { boxShadow: 'inset 3px 0 var(--ink)', background: 'var(--wash)' },
   '.has-warning': { textDecoration: 'underline dotted var(--ink-2)', textUnderlineOffset: '3px' },
@@ -86,7 +93,7 @@ function replace(field) {
     doc: field.value, root, parent: root,
     extensions: [
       lineNumbers(), history(), indentOnInput(), bracketMatching(), rhai, syntaxHighlighting(colours), theme, marks, EditorView.lineWrapping,
-      keymap.of([...defaultKeymap, ...historyKeymap, indentWithTab]),
+      keymap.of([...defaultKeymap, ...historyKeymap, ...searchKeymap, indentWithTab]),
       EditorView.contentAttributes.of({ 'aria-label': 'The script. Tab indents; press Escape and then Tab to leave', tabindex: '0' }),
       // Chromium's own way to replace a selection adds inline styles, which the security policy reports.
       EditorView.domEventHandlers({
@@ -108,7 +115,7 @@ function replace(field) {
   });
   new MutationObserver(() => {
     view.dispatch({ effects: setMarks.of({ ...field.dataset }) });
-    const shown = Number(field.dataset.line) || Number(field.dataset.errorLine) || parseInt(field.dataset.ran ?? '');
+    const shown = Number(field.dataset.line) || Number(field.dataset.errorLine) || Number(field.dataset.inSight);
     if (!shown || shown > view.state.doc.lines || view.hasFocus) return;
     const { top, bottom } = view.lineBlockAt(view.state.doc.line(shown).from);
     const { scrollTop, clientHeight } = view.scrollDOM;

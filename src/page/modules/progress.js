@@ -6,7 +6,7 @@ import { store } from './storage.js';
 /** @typedef {'read' | 'predicted' | 'passed'} Kind */
 /**
  * The stored and the exported format. `scripts` has each repair's script by its id, and under `ID/earlier` the versions that it
- * has replaced, separated by form feeds.
+ * has replaced, separated by form feeds. The stages of a Raft share one id.
  * @typedef {{ version: 1, scripts?: Record<string, string> } & Record<Kind, Record<string, true | string>>} Progress
  */
 

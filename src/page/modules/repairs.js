@@ -46,7 +46,7 @@ for (const field of fields) {
     document.querySelector('[data-unsaved]')?.toggleAttribute('hidden', isSaved);
   });
   field.addEventListener('survived', () => {
-    progress.put('passed', `repairs/${key}`, true);
+    progress.put('passed', `repairs/${field.dataset.solves}`, true);
     showSolved();
   });
 }

@@ -54,6 +54,7 @@ split_points! {
     presenter: fn(RoomClient) = presenter::mount;
     remote: &'static RemoteChunk = &remote::CHUNK;
     repair: fn() = repair::mount;
+    raft_stage: fn() = repair::stage::mount;
     attack_worker: fn(&str, &Function) = worker::attack_lab;
     repair_worker: fn(&str, &Function) = worker::attack_script;
 }
@@ -91,7 +92,7 @@ pub fn on_chunk_loaded(name: &str) {
                 chunks::SCENE_PARTS.set(parts);
             }
         }
-        "history" | "playground" | "files" | "presenter" | "remote" | "repair" => return,
+        "history" | "playground" | "files" | "presenter" | "remote" | "repair" | "raft_stage" => return,
         tab if tab.starts_with("tab_") && chunks::is_loaded(tab) => return,
         tab if tab.starts_with("tab_") => {}
         protocol => register_protocol(protocol),
@@ -211,6 +212,14 @@ pub fn press_control(figure: &HtmlElement, nth: usize) {
 #[wasm_bindgen]
 pub fn mount_repair() {
     if let Some(mount) = poll_loaded(split::repair()) {
+        mount();
+    }
+}
+
+/// Mounts the components of a stage of *Write your own Raft*.
+#[wasm_bindgen]
+pub fn mount_raft_stage() {
+    if let Some(mount) = poll_loaded(split::raft_stage()) {
         mount();
     }
 }

@@ -1,6 +1,6 @@
 // How long attacks take in the page, from the press to the verdict: `cargo xtask bench --only attack`.
 
-import { button, openRepair, repairs, script, scriptsOf, verdict, write } from '../lib/attack.js';
+import { button, openRepair, repairs, script, scriptsOf, solutionOf, stages, verdict, write } from '../lib/attack.js';
 import { launch, visit } from '../lib/browser.js';
 import { mount } from '../lib/plate.js';
 import { serveBench } from './page.js';
@@ -38,6 +38,14 @@ for (const id of repairs) {
     slowest = Math.max(slowest, await timed(page.locator('[data-attack-go]'), () => verdict(page, /^Broken/)));
   }
   tell(`${id}, the slowest wrong fix to find and shrink`, slowest, REPAIR_GOAL_MS);
+  await context.close();
+}
+
+for (const stage of stages) {
+  const { page, context } = await openRepair(browser, bench.site, `raft-${stage}`);
+  await write(page, solutionOf(stage));
+  const ms = await timed(page.locator('[data-attack-go]'), () => verdict(page, /^Survived/));
+  tell(`raft-${stage}, the verdict on its solution`, ms, REPAIR_GOAL_MS);
   await context.close();
 }
 

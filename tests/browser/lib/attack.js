@@ -9,6 +9,9 @@ export const repairs = readdirSync(fromRoot('tests/repairs'));
 export const scriptsOf = (id, start) => readdirSync(fromRoot(`tests/repairs/${id}`)).filter((name) => name.startsWith(start));
 export const script = (id, name) => readFileSync(fromRoot(`tests/repairs/${id}/${name}`), 'utf8');
 
+export const stages = ['elect', 'replicate', 'change-leaders', 'restart', 'serve'];
+export const solutionOf = (stage) => readFileSync(fromRoot(`src/protocols/ownraft/scripts/${stage}.rhai`), 'utf8');
+
 export const button = (root, name) => root.getByRole('button', { name, exact: true });
 
 /** Waits until the attack in a lab or a page has ended with a verdict that matches, and returns that verdict. */
@@ -21,7 +24,7 @@ export async function verdict(root, words = /./) {
 /** Opens a repair, and waits for its first run. */
 export async function openRepair(browser, site, id, options = {}, hash = '') {
   const visited = await visit(browser, site.at(`repairs/${id}/${hash}`), options);
-  await visited.page.locator('.sequence-row').first().waitFor({ state: 'attached' });
+  await visited.page.locator('.sequence-row, .plate[data-complete]').first().waitFor({ state: 'attached' });
   return visited;
 }
 

@@ -30,9 +30,9 @@ export const lessons = () => readdirSync(dist, { withFileTypes: true })
     .map((lesson) => `${part.name}/${lesson.name}/`))
   .filter((path) => { try { return readFileSync(`${dist}/${path}index.html`, 'utf8').includes('data-lesson'); } catch { return false; } });
 
-/** The protocols that labs run, sorted. Only repairs use `scripts`. */
+/** The protocols that labs run, sorted. Only repairs use `scripts` and `ownraft`. */
 export const labProtocols = () => readdirSync(fromRoot('src/protocols'), { withFileTypes: true })
-  .filter((entry) => entry.isDirectory() && entry.name !== 'scripts')
+  .filter((entry) => entry.isDirectory() && !['scripts', 'ownraft'].includes(entry.name))
   .map((entry) => entry.name)
   .sort();
 

@@ -46,7 +46,7 @@ describe('an attack', () => {
     const broken = await until('the failure in the lab', () => clock(root), (us) => us !== own);
     await root.locator('.shrink-rows').evaluate((rows) => Promise.all(rows.getAnimations({ subtree: true }).map((one) => one.finished)));
     assert.deepEqual(await findings(page, '[data-sheet="attack"]'), []);
-    assert.deepEqual(record.requests.filter((url) => /part-scripts/.test(url)), [], 'a lab needs no interpreter');
+    assert.deepEqual(record.requests.filter((url) => /part-(interpreter|ownraft|scripts)/.test(url)), [], 'a lab needs no interpreter');
 
     assert.match(await onCommandLine(page, root, 'green-suite'), new RegExp(`hunt-${seed}\\.toml`));
 

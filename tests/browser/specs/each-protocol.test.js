@@ -1,23 +1,20 @@
 // One lab of each protocol plays, and takes a fault.
 
 import assert from 'node:assert/strict';
-import { readdirSync, readFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { after, before, describe, test } from 'node:test';
 import { launch, visit } from '../lib/browser.js';
 import { mount } from '../lib/plate.js';
-import { dist, fromRoot, lessons, serve } from '../lib/site.js';
+import { dist, labProtocols, lessons, serve } from '../lib/site.js';
 
 const hasLabOf = (lesson, protocol) => readFileSync(`${dist}/${lesson}index.html`, 'utf8').includes(`data-code="${protocol}"`);
-
-// Scripts are in the repairs, and in no lesson.
-const protocols = readdirSync(fromRoot('src/protocols')).filter((name) => !name.includes('.') && name !== 'scripts');
 
 describe('the first lab of a protocol plays, and a machine in it can be crashed', () => {
   let site, browser;
   before(async () => { [site, browser] = await Promise.all([serve(), launch()]); });
   after(async () => { await browser?.close(); await site?.close(); });
 
-  for (const protocol of protocols) {
+  for (const protocol of labProtocols()) {
     test(protocol, async (t) => {
       const lesson = lessons().find((one) => hasLabOf(one, protocol));
       assert.ok(lesson, 'a lesson uses it');

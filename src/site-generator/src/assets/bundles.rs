@@ -119,7 +119,7 @@ pub(crate) const ATTACK: Bundle = Bundle {
         ("worker.js", include_str!("../../../page/attack/worker.js")),
         ("repair.js", include_str!("../../../page/attack/repair.js")),
     ],
-    styles: &[("repair.css", "lab"), ("sequence.css", "lab")],
+    styles: &[("repair.css", "lab"), ("sequence.css", "lab"), ("raft-stage.css", "lab")],
 };
 
 /// The layouts that only a host's course has.

@@ -59,8 +59,8 @@ pub(crate) fn render_all(
     if !course.repairs.is_empty() {
         pages.push(page(&site, paths::REPAIRS, repairs::render_list));
     }
-    for (index, repair) in course.repairs.iter().enumerate() {
-        pages.push(page(&site, &paths::repair(&repair.id), |context| repairs::render(context, index)));
+    for repair in &course.repairs {
+        pages.push(page(&site, &paths::repair(&repair.id), |context| repairs::render(context, repair)));
     }
     pages.extend(frames::render_all(&site)?);
     pages.push(try_page(&site, paths::WHOLE_COURSE, whole_course::render)?);

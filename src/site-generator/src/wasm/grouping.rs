@@ -41,17 +41,21 @@ impl<'a> Grouping<'a> {
 }
 
 /// The chunks of `ui::components` that are only ever loaded together with `controls`.
-const LAB_COMPONENTS: [&str; 4] = ["details", "menus", "playground", "remote"];
+const LAB_COMPONENTS: [&str; 5] = ["details", "menus", "playground", "raft_stage", "remote"];
 /// The chunks of `ui::components` that a page can load without a lab.
 const STANDALONE_COMPONENTS: [&str; 4] = ["history", "files", "presenter", "repair"];
 /// The chunks that only a Web Worker loads.
 const WORKERS: [&str; 2] = ["attack_worker", "repair_worker"];
+/// The protocols that run scripts.
+const SCRIPTED: [&str; 2] = ["ownraft", "scripts"];
 /// These chunks are fetched together with `controls`, on pages that need them.
 const ILLUSTRATIONS: [&str; 3] = ["drawings", "scenes", "request_scenes"];
 
 /// Returns the file in which `chunk` finds a module of `size` bytes that all these `users` need.
 fn choose_file(chunk: &str, users: &[&str], size: usize) -> String {
-    if users.iter().any(|user| WORKERS.contains(user)) {
+    if is_interpreter(users) {
+        "interpreter".to_owned()
+    } else if users.iter().any(|user| WORKERS.contains(user)) {
         choose_with_workers(chunk, users, size)
     } else if users.iter().any(|user| is_tab(user)) {
         choose_with_tabs(chunk, users, size)
@@ -60,11 +64,11 @@ fn choose_file(chunk: &str, users: &[&str], size: usize) -> String {
     }
 }
 
-/// Workers get their own copies, so they don't affect the page's files. They only share the script interpreter.
+/// Workers get their own copies, so they don't affect the page's files. They only share the code of `scripts`.
 fn choose_with_workers(chunk: &str, users: &[&str], size: usize) -> String {
     let page_users: Vec<&str> = users.iter().copied().filter(|user| !WORKERS.contains(user)).collect();
     match page_users.iter().find(|user| user.starts_with("scripts")) {
-        Some(interpreter) if chunk == "repair_worker" => choose_file(interpreter, &page_users, size),
+        Some(scripts) if chunk == "repair_worker" => choose_file(scripts, &page_users, size),
         _ if WORKERS.contains(&chunk) => chunk.to_owned(),
         _ => choose_file(chunk, &page_users, size),
     }
@@ -130,6 +134,12 @@ fn choose_for_labs(chunk: &str, users: &[&str], is_large: bool) -> String {
     }
 }
 
+/// Whether all the protocols that run scripts need a module, and nothing else does but their worker.
+fn is_interpreter(users: &[&str]) -> bool {
+    let protocols = users.iter().filter(|user| **user != "repair_worker").map(|user| user.trim_end_matches("_queries"));
+    protocols.collect::<BTreeSet<_>>() == SCRIPTED.into()
+}
+
 fn is_tab(chunk: &str) -> bool {
     chunk.starts_with("tab_")
 }
@@ -188,6 +198,15 @@ mod tests {
     fn workers_change_nothing_for_the_page_and_share_only_the_interpreter() {
         assert_eq!(files(&["attack_worker", "controls"], 100), ["attack_worker", "controls"]);
         assert_eq!(files(&["repair_worker", "scripts", "scripts_queries"], 2 * MAX_COPIED_BYTES), ["scripts"; 3]);
+    }
+
+    #[test]
+    fn the_interpreter_is_one_file_that_only_scripts_need() {
+        for size in [100, 2 * MAX_COPIED_BYTES] {
+            assert_eq!(files(&["ownraft", "ownraft_queries", "repair_worker", "scripts"], size), ["interpreter"; 4]);
+            assert_eq!(files(&["ownraft", "repair_worker"], size), ["ownraft", "repair_worker"]);
+        }
+        assert_eq!(files(&["ownraft", "quorum", "scripts"], 100), ["ownraft", "quorum", "scripts"]);
     }
 
     #[test]

@@ -9,6 +9,7 @@ mod attack;
 mod context;
 pub(crate) mod details;
 mod dropped_scenario;
+mod figure;
 pub(crate) mod file_viewer;
 pub(crate) mod history_editor;
 pub(crate) mod menus;

@@ -58,7 +58,7 @@ pub(super) fn render(context: &Context) -> Result<String, Error> {
             @if !context.is_cutset() { (own_course::contents(context)) }
             (starting_points::routes(context))
             (starting_points::symptoms(context))
-            (repairs::home_section(context))
+            (repairs::home_sections(context))
             @if context.is_cutset() {
                 (contents(context))
                 (workshops(context))

@@ -13,8 +13,18 @@ use crate::error::Error;
 use crate::paths;
 
 /// A lab with one of these ids would clash with an element of the page.
-const PAGE_IDS: [&str; 9] =
-    ["home", "contents", "workshops", "symptoms", "more-symptoms", "ways-in", "all-parts", "repairs", "progress"];
+const PAGE_IDS: [&str; 10] = [
+    "home",
+    "contents",
+    "workshops",
+    "symptoms",
+    "more-symptoms",
+    "ways-in",
+    "all-parts",
+    "repairs",
+    "own-raft",
+    "progress",
+];
 const LISTED_SECTIONS_MAX: usize = 8;
 
 /// Chooses the lab for a course without a `home.md`: the first that is no challenge, preferably the authors' own.

@@ -51,8 +51,10 @@ pub(crate) fn summary(course: &Course) -> Markup {
                     "."
                 }
             }
-            @if !course.repairs.is_empty() {
+            @if course.repairs.iter().any(|repair| repair.exercise.schedules.raft_stage.is_none()) {
                 span { "Prefer code? " a href="#repairs" { "Repair a broken protocol" } "." }
+            } @else if !course.repairs.is_empty() {
+                span { "Prefer code? " a href="#own-raft" { "Write your own Raft" } "." }
             }
         }
     }

@@ -50,31 +50,45 @@ const LANGUAGE: [(&str, &str); 11] = [
 ];
 
 pub(super) fn render(context: &Context, repair: &Repair) -> Markup {
-    let table = |rows: &[(&str, &str)]| {
-        html! { dl { @for (name, meaning) in rows { dt { code { (name) } } dd { (inline_markup(meaning)) } } } }
-    };
     html! {
         section.repair-help.repair-reference aria-label="Reference" tabindex="0" {
-            h2 { "What clients ask" }
-            ul { @for line in &repair.requests { li { (inline_markup(line)) } } }
-            p { (inline_markup(CLIENT_BEHAVIOUR)) }
-            h2 { "What a script can do" }
-            (table(&API))
-            h2 { "The language, " a href="https://rhai.rs/book/language/" rel="noreferrer" { "Rhai" } }
-            (table(&LANGUAGE))
-            h2 { "Limits" }
-            p {
-                "A script has up to " (limits::SOURCE_BYTES / 1_000) " KB. "
-                "A handler takes up to " (model::words::with_commas(limits::STEPS_PER_HANDLER.into()))
-                " steps, and sends up to " (limits::OUTPUTS_PER_HANDLER) " messages. "
-                "A node keeps up to " (model::words::with_commas(limits::ENTRIES as u64))
-                " entries, and a timer lasts up to " (limits::TIMER_MS / 1_000) " s. "
-                "There are no floats, and a function such as " code { "|x| x > 1" }
-                " can’t use the variables around it."
-            }
-            h2 { "Saving" }
-            p { (storage_note(context)) }
+            (clients(repair, CLIENT_BEHAVIOUR))
+            (scripting(context, &[]))
         }
+    }
+}
+
+pub(super) fn table(rows: &[(&str, &str)]) -> Markup {
+    html! { dl { @for (name, meaning) in rows { dt { code { (name) } } dd { (inline_markup(meaning)) } } } }
+}
+
+pub(super) fn clients(repair: &Repair, behaviour: &str) -> Markup {
+    html! {
+        h2 { "What clients ask" }
+        ul { @for line in &repair.requests { li { (inline_markup(line)) } } }
+        p { (inline_markup(behaviour)) }
+    }
+}
+
+/// The sections that apply to every script.
+pub(super) fn scripting(context: &Context, more_language: &[(&str, &str)]) -> Markup {
+    html! {
+        h2 { "What a script can do" }
+        (table(&API))
+        h2 { "The language, " a href="https://rhai.rs/book/language/" rel="noreferrer" { "Rhai" } }
+        (table(&[&LANGUAGE, more_language].concat()))
+        h2 { "Limits" }
+        p {
+            "A script has up to " (limits::SOURCE_BYTES / 1_000) " KB. "
+            "A handler takes up to " (model::words::with_commas(limits::STEPS_PER_HANDLER.into()))
+            " steps, and sends up to " (limits::OUTPUTS_PER_HANDLER) " messages. "
+            "A node keeps up to " (model::words::with_commas(limits::ENTRIES as u64))
+            " entries, and a timer lasts up to " (limits::TIMER_MS / 1_000) " s. "
+            "There are no floats, and a function such as " code { "|x| x > 1" }
+            " can’t use the variables around it."
+        }
+        h2 { "Saving" }
+        p { (storage_note(context)) }
     }
 }
 

@@ -37,6 +37,7 @@ const RELEASE_TIER_SPECS: &[&str] = &[
     "lab-mounts",
     "looks",
     "offline",
+    "own-raft",
     "playground",
     "projector",
     "request-scenes",

@@ -13,11 +13,10 @@ use registry::Scenario;
 use sim::{Action, ProcessId, Span, Time};
 use viz::canvas::{Point, point};
 use viz::dom::events::with_current_figure;
-use viz::dom::page::{attribute, decode_base64url, find, find_in_page, for_each_match};
-use viz::dom::patch::append_html;
+use viz::dom::page::{attribute, decode_base64url, find, find_in_page};
 use viz::lab::sheet::Sheet;
 use viz::lab::state::{LabState, Selection};
-use viz::live::mount::{mount_lab, mounted_handle, unmount_lab};
+use viz::live::mount::{mount_lab, mounted_handle};
 use viz::live::{frame, motion};
 use viz::playground::hints::draw_usage_hints;
 use viz::playground::map::{self, Map};
@@ -25,13 +24,15 @@ use viz::playground::places::{self, Places};
 use viz::playground::presentation;
 use viz::playground::resize::{self, ResizedScenario};
 use viz::playground::sentence::{Sentence, spell_count_with_noun};
-use viz::ssr::rows::{STAGE_OVERLAY_PART, render_figure_body};
+use viz::ssr::rows::STAGE_OVERLAY_PART;
 use viz::stage::command::DetailsCommand;
 use viz::stage::handle::LabHandle;
 use viz::stage::layout::Scene;
 use viz::stage::words;
 use wasm_bindgen::JsCast;
-use web_sys::{Element, EventInit, HtmlElement};
+use web_sys::{Element, HtmlElement};
+
+use crate::components::figure::{announce_new_rows, prepare_for_lab};
 
 const REPLAYED_MESSAGE: &str = "Replayed from 0 with your changes.";
 const STOPPED_MESSAGE: &str = "This lab has stopped. Start again to bring it back.";
@@ -260,33 +261,17 @@ impl Playground {
         let lab = presentation::build_lab(&start, scenario.clone(), at);
         let mut run = lab.start();
         let lesson_text = presentation::drawings_for(&lab, &run);
-        let code = labs::encode_lab(&lab);
         // The key under the stage explains the marks that there are once the system is at work.
         if scenario.protocol.has_kv_clients() {
             run.seek(at.min(start.poster));
         }
         let mut sketch = LabState::new(lab, run);
         sketch.set_lesson_text(lesson_text);
-        let rows = render_figure_body(&sketch, render_map_placeholder, "", "").into_string();
 
         let figure = &self.figure().ok_or(STOPPED_MESSAGE)?;
-        unmount_lab(figure);
-        for_each_match(figure, ":scope > :not([data-own])", Element::remove);
-        append_html(figure, &rows);
-        for gone in ["data-complete", "data-stopped", "data-failed"] {
-            let _ = figure.remove_attribute(gone);
-        }
-        let _ = figure.set_attribute("data-lab", &code);
-        let _ = figure.set_attribute("data-code", scenario.protocol.name());
-        let _ = figure.set_attribute("data-telling", &labs::encode_lesson_text(&sketch.lesson_text));
+        prepare_for_lab(figure, &sketch, render_map_placeholder);
         self.mount_lab_with_map(scenario, places)?;
-        // The projector's script adds its tools to the new rows.
-        let bubbles = EventInit::new();
-        bubbles.set_bubbles(true);
-
-        if let Ok(event) = web_sys::Event::new_with_event_init_dict("rebuilt", &bubbles) {
-            let _ = figure.dispatch_event(&event);
-        }
+        announce_new_rows(figure);
         if let Some(old) = old {
             let lab = self.lab()?;
             lab.state.set_slowdown(old.slowdown.get_untracked());

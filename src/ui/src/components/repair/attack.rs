@@ -11,28 +11,27 @@ use crate::components::widgets::Icon;
 
 #[component]
 pub(super) fn AttackPanel(bench: Workbench) -> impl IntoView {
-    let (progress, titles) = (bench.progress, bench.exercise.get_value().trap_titles);
-    let trap_count = titles.len();
-    let is_running = move || progress.read().is_running;
+    let trap_count = bench.exercise.read_value().trap_titles.len();
+    view! {
+        <Verdict bench>
+            <div class="repair-traps" role="group" aria-label="Known traps" hidden=trap_count == 0>
+                <small>{count_with_noun(trap_count, "known trap")}</small>
+                <div>{(1..=trap_count as u32).map(|number| view! { <TrapButton bench number/> }).collect_view()}</div>
+            </div>
+            <GeneratedRuns bench columns=28/>
+            <Warnings bench/>
+        </Verdict>
+    }
+}
+
+/// The verdict, and the button that starts or stops the attack.
+#[component]
+pub(super) fn Verdict(bench: Workbench, #[prop(optional)] children: Option<Children>) -> impl IntoView {
+    let is_running = move || bench.progress.read().is_running;
     let press = move |_| match untrack(|| (is_running(), bench.replay.read().is_some())) {
         (false, _) => bench.start_attack(RUN_COUNTS[0]),
         (true, true) => bench.stop_worker(),
         (true, false) => bench.replay_with_current_script(),
-    };
-    let trap = move |(number, title): (u32, String)| {
-        let outcome = Memo::new(move |_| progress.read().runs.get(number as usize - 1).map(|run| run.outcome.clone()));
-        let state = move || match outcome.get() {
-            None => ("untried", "not tried yet", None),
-            Some(Outcome::Survived) => ("survived", "survived", Some("ok")),
-            Some(Outcome::Broken) => ("broken", "broken", Some("crash")),
-            Some(Outcome::Undecided(_)) => ("undecided", "undecided", Some("warn")),
-        };
-        let label = Signal::derive(move || format!("{title}: {}", state().1));
-        view! {
-            <button type="button" data-outcome=move || state().0 title=label aria-label=label on:click=move |_| bench.open_numbered_run(number)>
-                {move || state().2.map(|name| view! { <Icon name/> })}
-            </button>
-        }
     };
     let verdict = Memo::new(move |_| verdict_sentence(bench));
     view! {
@@ -43,16 +42,38 @@ pub(super) fn AttackPanel(bench: Workbench) -> impl IntoView {
             <button class="btn" class:is-main=move || !is_running() && !bench.is_solved() type="button" data-attack-go title="Ctrl+Enter" on:click=press>
                 {move || if is_running() { "Stop" } else { "Attack it" }}
             </button>
-            <div class="repair-traps" role="group" aria-label="Known traps" hidden=trap_count == 0>
-                <small>{count_with_noun(trap_count, "known trap")}</small>
-                <div>{(1..).zip(titles).map(trap).collect_view()}</div>
-            </div>
-            <div class="repair-random">
-                <small>{move || count_with_noun((progress.read().total as usize).saturating_sub(trap_count), "generated run")}</small>
-                <Tiles progress first=trap_count as u32 + 1 columns=28 open=move |number| bench.open_numbered_run(number)/>
-            </div>
-            <Warnings bench/>
+            {children.map(|children| children())}
         </section>
+    }
+}
+
+#[component]
+pub(super) fn TrapButton(bench: Workbench, number: u32) -> impl IntoView {
+    let title = bench.trap_title(number).unwrap_or_default();
+    let outcome =
+        Memo::new(move |_| bench.progress.read().runs.get(number as usize - 1).map(|run| run.outcome.clone()));
+    let state = move || match outcome.get() {
+        None => ("untried", "not tried yet", None),
+        Some(Outcome::Survived) => ("survived", "survived", Some("ok")),
+        Some(Outcome::Broken) => ("broken", "broken", Some("crash")),
+        Some(Outcome::Undecided(_)) => ("undecided", "undecided", Some("warn")),
+    };
+    let label = Signal::derive(move || format!("{title}: {}", state().1));
+    view! {
+        <button type="button" data-outcome=move || state().0 title=label aria-label=label on:click=move |_| bench.open_numbered_run(number)>
+            {move || state().2.map(|name| view! { <Icon name/> })}
+        </button>
+    }
+}
+
+#[component]
+pub(super) fn GeneratedRuns(bench: Workbench, columns: u32) -> impl IntoView {
+    let (progress, trap_count) = (bench.progress, bench.exercise.read_value().trap_titles.len());
+    view! {
+        <div class="repair-random">
+            <small>{move || count_with_noun((progress.read().total as usize).saturating_sub(trap_count), "generated run")}</small>
+            <Tiles progress first=trap_count as u32 + 1 columns open=move |number| bench.open_numbered_run(number)/>
+        </div>
     }
 }
 
@@ -67,6 +88,12 @@ fn verdict_sentence(bench: Workbench) -> (bool, String) {
         }
         _ => String::new(),
     };
+    if let Some(property) =
+        bench.broken_property.get().filter(|_| progress.failure.is_none() && !bench.is_attack_stale())
+    {
+        let count = format!("{broken} of {checked_runs} failed.");
+        return (true, format!("{property}. {}", if progress.is_running { "Trying the others…" } else { &count }));
+    }
     let sentence = match &progress.failure {
         Some(why) => format!("That can’t be run: {why}."),
         None if progress.is_running && broken > 0 => {
@@ -75,6 +102,7 @@ fn verdict_sentence(bench: Workbench) -> (bool, String) {
         }
         None if progress.is_running => "Attacking…".to_owned(),
         None if bench.syntax_error.read().is_some() => "Fix the syntax error first.".to_owned(),
+        None if progress.runs.is_empty() && bench.is_stage => "Attack your script to test it.".to_owned(),
         None if progress.runs.is_empty() => "Attack the script to see how it fails.".to_owned(),
         None if bench.is_attack_stale() => "You’ve changed the script. Attack it again.".to_owned(),
         None if broken > 0 && progress.found.as_ref().is_some_and(|found| found.promise == NO_ERRORS) => {

@@ -5,18 +5,28 @@
 
 mod attack;
 mod diagram;
+mod page;
 mod run;
 mod script;
+pub(crate) mod stage;
 mod story;
 mod workbench;
 
-use leptos::ev;
 use leptos::prelude::*;
 use viz::dom::page::find_in_page;
 
+use self::page::place;
 use self::workbench::{Pane, Workbench};
-use super::mounting::{listen, listen_in_capture, replace_placeholder, root_owner};
-use super::widgets::aria_bool;
+use super::mounting::{replace_placeholder, root_owner};
+
+/// A wide screen always shows the script and the attack, so there they count as *Run*.
+const TABS: &[(Pane, &str)] = &[
+    (Pane::Script, "Script"),
+    (Pane::Attack, "Attack"),
+    (Pane::Run, "Run"),
+    (Pane::Hints, "Hints"),
+    (Pane::Reference, "Reference"),
+];
 
 pub(crate) fn mount() {
     let owner = root_owner();
@@ -26,27 +36,12 @@ pub(crate) fn mount() {
 
 fn mount_components() -> Option<()> {
     let root = find_in_page("[data-repair]")?;
-    let bench = Workbench::new(&root)?;
-    let place = |name: &str| find_in_page(&format!("[data-place={name}]"));
-    replace_placeholder(place("tabs"), || view! { <Tabs bench/> });
+    let bench = Workbench::new(&root, "scripts", Vec::new())?;
+    page::mount_shared_parts(bench, root, TABS);
     replace_placeholder(place("tools"), || view! { <script::ScriptTools bench/> });
-    replace_placeholder(place("solution"), || view! { <script::SolutionButton bench/> });
     replace_placeholder(place("attack"), || view! { <attack::AttackPanel bench/> });
     replace_placeholder(place("run"), || view! { <run::RunPanel bench/> });
     replace_placeholder(place("story"), || view! { <story::StoryPanel bench/> });
-    script::connect_editor(bench);
-    listen(&window(), ev::hashchange, move |_| _ = bench.request_linked_script());
-    listen_in_capture(&root, ev::keydown, move |event| {
-        if event.key() == "Enter" && (event.ctrl_key() || event.meta_key()) {
-            event.prevent_default();
-            event.stop_propagation();
-            bench.start_attack(labs::attack::RUN_COUNTS[0]);
-        }
-    });
-    Effect::new(move || {
-        let _ = root.set_attribute("data-pane", bench.pane.get().into());
-        let _ = root.toggle_attribute_with_force("data-survived", bench.is_solved());
-    });
     let was_solved = find_in_page("[aria-current][data-solved]").is_some();
     match bench.request_linked_script() {
         true => {}
@@ -54,17 +49,4 @@ fn mount_components() -> Option<()> {
         false => bench.replay_with_current_script(),
     }
     Some(())
-}
-
-/// Chooses what is shown. A wide screen always shows the script and the attack, so there they count as *Run*.
-#[component]
-fn Tabs(bench: Workbench) -> impl IntoView {
-    let tab = move |pane: Pane| {
-        let (name, is_on): (&str, _) = (pane.into(), move || bench.pane.get() == pane);
-        view! {
-            <button class="tab" class:is-on=is_on type="button" data-tab=name aria-pressed=move || aria_bool(is_on())
-                on:click=move |_| bench.pane.set(pane)>{pane.label()}</button>
-        }
-    };
-    view! { <nav class="tabs repair-tabs" aria-label="Parts of this repair">{Pane::ALL.into_iter().map(tab).collect_view()}</nav> }
 }

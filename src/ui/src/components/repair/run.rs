@@ -1,7 +1,7 @@
 //! The run that is shown: its diagram, the buttons that step through it, and the node's state at the playhead.
 
 use leptos::prelude::*;
-use model::view::sequence::Field;
+use model::view::sequence::{Field, StateChange, Step};
 
 use super::diagram::{request_colour_class, sequence_diagram_view};
 use super::workbench::{Cursor, Origin, Replay, Workbench};
@@ -13,10 +13,7 @@ pub(super) fn RunPanel(bench: Workbench) -> impl IntoView {
     let (replay, cursor) = (bench.replay, bench.cursor);
     let button = move |label: &'static str, icon, by_line: bool, forward: bool| {
         let next = move || stepped_cursor(replay.read().as_ref()?, cursor.get(), by_line, forward);
-        view! {
-            <button class="btn is-icon" type="button" aria-label=label title=label aria-disabled=move || next().is_none().then_some("true")
-                on:click=move |_| _ = untrack(next).map(|next| cursor.set(next))><Icon name=icon/></button>
-        }
+        step_button(label, icon, Signal::derive(next), cursor)
     };
     let sentence = move || match &*replay.read() {
         Some(replay) => sentence_at(replay, cursor.get()),
@@ -39,6 +36,20 @@ pub(super) fn RunPanel(bench: Workbench) -> impl IntoView {
     }
 }
 
+/// A button that moves the cursor to `next`, if there is such a place.
+pub(super) fn step_button(
+    label: &'static str,
+    icon: &'static str,
+    next: Signal<Option<Cursor>>,
+    cursor: RwSignal<Cursor>,
+) -> AnyView {
+    view! {
+        <button class="btn is-icon" type="button" aria-label=label title=label aria-disabled=move || next.get().is_none().then_some("true")
+            on:click=move |_| _ = next.get_untracked().map(|next| cursor.set(next))><Icon name=icon/></button>
+    }
+    .into_any()
+}
+
 fn replay_title(bench: Workbench, replay: &Replay) -> String {
     match replay.origin {
         Origin::Example => "A run without faults".to_owned(),
@@ -47,7 +58,7 @@ fn replay_title(bench: Workbench, replay: &Replay) -> String {
         Origin::Link => "The run in the link".to_owned(),
         Origin::SameFaults => "The same faults, with your new script".to_owned(),
         Origin::Numbered(number) => {
-            let trap = bench.exercise.read_value().trap_titles.get(number as usize - 1).cloned();
+            let trap = bench.trap_title(number);
             trap.unwrap_or_else(|| format!("Run {number}{}", if replay.violation.is_some() { ", shrunk" } else { "" }))
         }
     }
@@ -77,18 +88,27 @@ fn sentence_at(replay: &Replay, cursor: Cursor) -> Option<String> {
         let silence = replay.missing_answer_text().filter(|_| cursor.step + 1 == replay.sequence.steps.len());
         return silence.or_else(|| Some(replay.step_at(cursor)?.sentence.clone()));
     };
-    let state = replay.state_change_at(cursor)?;
+    line_sentence(replay, replay.state_change_at(cursor)?, nth)
+}
+
+/// Quotes the nth line that a handler ran.
+pub(super) fn line_sentence(replay: &Replay, state: &StateChange, nth: usize) -> Option<String> {
     let number = state.lines.get(nth)?.line;
     let text = replay.source.lines().nth(number as usize - 1)?.trim().replace('`', "'");
-    Some(format!("{} runs line {number}: `{text}`", replay.sequence.names[state.node.index()]))
+    Some(format!("{} runs line {number}: `{text}`", replay.sequence.names.get(state.node.index())?))
 }
 
 /// Shows the node of the playhead's step, or else of the last step that has one, as it is afterwards.
 fn node_state_view(replay: &Replay, cursor: Cursor) -> Option<AnyView> {
     let steps = replay.sequence.steps.get(..=cursor.step)?;
-    let (nth, state) = steps.iter().enumerate().rev().find_map(|(nth, step)| Some((nth, step.state.as_ref()?)))?;
-    let fields = cursor.line.and_then(|line| state.lines.get(line)).map_or(&state.fields, |line| &line.fields);
-    let is_now = nth == cursor.step;
+    let nth = steps.iter().rposition(|step| step.state.is_some())?;
+    fields_view(&replay.sequence.names, &steps[nth], cursor.line, nth == cursor.step)
+}
+
+/// Shows a node's fields after a step, or after one of its lines. Changes are marked if the step `is_now`.
+pub(super) fn fields_view(names: &[String], step: &Step, line: Option<usize>, is_now: bool) -> Option<AnyView> {
+    let state = step.state.as_ref()?;
+    let fields = line.and_then(|line| state.lines.get(line)).map_or(&state.fields, |line| &line.fields);
     let field = |field: &Field| {
         let unset = || "()".to_owned();
         let is_changed = field.has_changed && is_now;
@@ -106,9 +126,9 @@ fn node_state_view(replay: &Replay, cursor: Cursor) -> Option<AnyView> {
         let shown: Vec<_> = shown.map(field).collect();
         if shown.is_empty() { "nothing".into_any() } else { shown.into_any() }
     };
-    let name = &replay.sequence.names[state.node.index()];
+    let name = names.get(state.node.index())?;
     let view = view! {
-        <dl class=format!("repair-state {}", request_colour_class(&steps[nth]))>
+        <dl class=format!("repair-state {}", request_colour_class(step))>
             <dt>{format!("On {name}’s disk")}</dt><dd translate="no">{place(true)}</dd>
             <dt>"In its memory"</dt><dd translate="no">{place(false)}</dd>
         </dl>

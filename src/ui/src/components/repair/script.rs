@@ -17,7 +17,7 @@ use crate::components::widgets::{Icon, ScriptConsent};
 
 /// The pause in typing after which the script is run again.
 const TYPING_PAUSE: Duration = Duration::from_millis(600);
-/// The most versions that are kept of a script that has been replaced.
+/// The most versions that are kept of a repair's script. A Raft is hours of work, so all of its versions are.
 const EARLIER_MAX: usize = 5;
 /// What stands between those versions in their hidden field.
 const VERSION_SEPARATOR: &str = "\u{c}";
@@ -40,13 +40,16 @@ pub(super) fn connect_editor(bench: Workbench) {
     Effect::new(move || {
         let (replay, cursor) = (bench.replay.read(), bench.cursor.get());
         let replay = replay.as_ref().filter(|replay| replay.source == *bench.source.read());
-        let lines =
-            replay.and_then(|replay| replay.state_change_at(cursor)).map(|state| &state.lines[..]).unwrap_or_default();
+        let lines = replay.and_then(|_| bench.current_step()?.state).map(|state| state.lines).unwrap_or_default();
         let numbers: Vec<String> = lines.iter().map(|step| step.line.to_string()).collect();
         let (error_line, error) =
             bench.syntax_error.get().or_else(|| replay?.sequence.script_error.clone()).unwrap_or_default();
         let warned: Vec<String> = bench.current_warnings().iter().map(|warning| warning.line.to_string()).collect();
+        // A Raft's handlers are longer than the editor, and all start at the same lines.
+        let last_change = lines.iter().rfind(|line| line.fields.iter().any(|field| field.has_changed));
+        let in_sight = if bench.is_stage { last_change.or_else(|| lines.last()) } else { lines.first() };
         let marks = [
+            ("data-in-sight", in_sight.map(|step| step.line.to_string()).unwrap_or_default()),
             ("data-warned", warned.join(" ")),
             ("data-ran", numbers.join(" ")),
             ("data-line", cursor.line.and_then(|nth| numbers.get(nth).cloned()).unwrap_or_default()),
@@ -78,10 +81,12 @@ fn earlier_versions() -> Vec<String> {
 fn replace_script(bench: Workbench, new: &str, keeps_as_latest: bool) {
     let (old, mut earlier) = (bench.source.get_untracked(), earlier_versions());
     earlier.retain(|version| *version != old && version != new);
-    if bench.exercise.with_value(|it| ![&it.script, &it.solution, new].contains(&&*old)) {
+    if old != new && !bench.is_stock_script(&old) {
         if keeps_as_latest {
             earlier.insert(0, old);
-            earlier.truncate(EARLIER_MAX);
+            if !bench.is_stage {
+                earlier.truncate(EARLIER_MAX);
+            }
         } else {
             earlier.push(old);
         }
@@ -92,8 +97,14 @@ fn replace_script(bench: Workbench, new: &str, keeps_as_latest: bool) {
     set_field_and_notify(&bench.script_textarea.get_value(), new);
 }
 
+/// Puts one of the course's scripts into the editor.
+pub(super) fn take_stock_script(bench: Workbench, script: &str) {
+    replace_script(bench, script, true);
+    bench.show_pane(Pane::Script);
+}
+
 #[component]
-pub(super) fn ScriptTools(bench: Workbench) -> impl IntoView {
+pub(super) fn ScriptTools(bench: Workbench, #[prop(optional)] children: Option<Children>) -> impl IntoView {
     let is_original = move || *bench.source.read() == bench.exercise.read_value().script;
     let has_earlier = RwSignal::new(!earlier_versions().is_empty());
     if let Some(field) = earlier_versions_field() {
@@ -125,6 +136,7 @@ pub(super) fn ScriptTools(bench: Workbench) -> impl IntoView {
             <span class="repair-keys" id="editor-keys">"Tab indents. Esc, then Tab, leaves the editor."</span>
             <button class="btn is-quiet" type="button" hidden=move || !has_earlier.get() on:click=restore>"Bring my script back"</button>
             <button class="btn is-quiet" type="button" aria-disabled=move || is_original().then_some("true") on:click=reset>"Reset the script"</button>
+            {children.map(|children| children())}
         </div>
     }
 }
@@ -153,9 +165,6 @@ pub(super) fn Warnings(bench: Workbench) -> impl IntoView {
 
 #[component]
 pub(super) fn SolutionButton(bench: Workbench) -> impl IntoView {
-    let show = move |_| {
-        replace_script(bench, &bench.exercise.get_value().solution, true);
-        bench.show_pane(Pane::Script);
-    };
+    let show = move |_| take_stock_script(bench, &bench.exercise.get_value().solution);
     view! { <button class="btn" type="button" on:click=show>"Show a solution"</button> }
 }

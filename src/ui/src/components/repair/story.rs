@@ -24,7 +24,7 @@ pub(super) fn StoryPanel(bench: Workbench) -> impl IntoView {
 }
 
 #[component]
-fn Story(bench: Workbench, replay: Replay) -> impl IntoView {
+pub(super) fn Story(bench: Workbench, replay: Replay, #[prop(optional)] children: Option<Children>) -> impl IntoView {
     let (silence, is_error) = (replay.missing_answer_text(), replay.sequence.script_error.is_some());
     let Replay { encoded_run, origin, sequence, violation, .. } = replay;
     let title = match (&violation, origin) {
@@ -55,7 +55,8 @@ fn Story(bench: Workbench, replay: Replay) -> impl IntoView {
             if copied.await { _ = note.try_set("Copied, with your script.") } else { _ = link.try_set(Some(address)) }
         });
     };
-    let has_shrunk = !is_error && matches!(origin, Origin::FirstFailure | Origin::Numbered(_) | Origin::Unshrunk);
+    let has_shrunk =
+        !is_error && !bench.is_stage && matches!(origin, Origin::FirstFailure | Origin::Numbered(_) | Origin::Unshrunk);
     view! {
         <header>
             <h2>{title}</h2><span role="status">{note}</span>
@@ -63,6 +64,7 @@ fn Story(bench: Workbench, replay: Replay) -> impl IntoView {
             <button class="btn is-quiet" type="button" on:click=copy_link>"Copy link"</button>
         </header>
         {violation.filter(|_| sequence.story.len() > SHORT_STORY_STEPS_MAX).map(|violation| view! { <p class="repair-outcome">{inline_code_view(&(violation + "."))}</p> })}
+        {children.map(|children| children())}
         <div class="repair-story-text">
             <ol class="story">
                 {sequence.story.iter().enumerate().map(line).collect_view()}
@@ -93,18 +95,25 @@ fn Evidence(bench: Workbench) -> impl IntoView {
         let sentence = format!("`disk.{field}` never shrank. In the last run it grew to {entries} entries.");
         Some(view! { <dt>"Cost"</dt><dd>{inline_code_view(&sentence)}</dd> })
     };
-    let more = RUN_COUNTS[1];
     view! {
-        <header>
-            <h2>"That’s evidence, not proof"</h2>
-            <button class="btn" type="button" hidden={progress.total >= more} on:click=move |_| bench.start_attack(more)>{format!("Try {} runs", with_commas(more.into()))}</button>
-        </header>
+        <EvidenceHeader bench/>
         <dl class="repair-evidence">
             <dt>"Held"</dt><dd>"Every answer was right, and every request got one."</dd>
             <dt>"Tried"</dt><dd>{join_with_and(&tried.collect::<Vec<_>>())}"."</dd>
             <dt>"Not tried"</dt><dd>{capitalize(&join_with_and(&untried))}"."</dd>
             {cost}
         </dl>
+    }
+}
+
+#[component]
+pub(super) fn EvidenceHeader(bench: Workbench) -> impl IntoView {
+    let (total, more) = (bench.progress.read_untracked().total, RUN_COUNTS[1]);
+    view! {
+        <header>
+            <h2>"That’s evidence, not proof"</h2>
+            <button class="btn" type="button" hidden={total >= more} on:click=move |_| bench.start_attack(more)>{format!("Try {} runs", with_commas(more.into()))}</button>
+        </header>
     }
 }
 

@@ -4,6 +4,7 @@ use labs::attack::repair::{Exercise, Task, add_warnings};
 use labs::attack::{Outcome, Report, decode_message, encode_message};
 use leptos::prelude::*;
 use model::view::sequence::{Sequence, StateChange, Step, Warning};
+use registry::scripts::{NO_ERRORS, PROGRESS};
 use sim::Span;
 use viz::dom::page::{attribute, field_value, find, matches_media};
 use web_sys::{Element, Event};
@@ -17,19 +18,12 @@ const WIDE_MEDIA_QUERY: &str = "(min-width: 61.01rem)";
 #[derive(Clone, Copy, PartialEq, Eq, strum::IntoStaticStr)]
 #[strum(serialize_all = "kebab-case")]
 pub(super) enum Pane {
+    Task,
     Script,
     Attack,
     Run,
     Hints,
     Reference,
-}
-
-impl Pane {
-    pub(super) const ALL: [Self; 5] = [Self::Script, Self::Attack, Self::Run, Self::Hints, Self::Reference];
-
-    pub(super) const fn label(self) -> &'static str {
-        ["Script", "Attack", "Run", "Hints", "Reference"][self as usize]
-    }
 }
 
 /// Where the run that is shown comes from.
@@ -52,6 +46,8 @@ pub(super) struct Replay {
     pub(super) encoded_run: String,
     pub(super) source: String,
     pub(super) origin: Origin,
+    /// The task that plays it again, with any script.
+    pub(super) task: Task,
     pub(super) sequence: Sequence,
     /// What went wrong in it, if anything did.
     pub(super) violation: Option<String>,
@@ -64,7 +60,17 @@ pub(super) struct Cursor {
     pub(super) line: Option<usize>,
 }
 
+impl Cursor {
+    /// Points at none of the run's steps.
+    pub(super) const NONE: Self = Self { step: usize::MAX, line: None };
+}
+
 impl Replay {
+    /// Whether a Raft's only failure is that it gets nowhere in the example, as with any script that isn't finished.
+    pub(super) fn is_unfinished_example(&self) -> bool {
+        self.origin == Origin::Example && self.violation.as_ref().is_some_and(|text| text.starts_with(PROGRESS))
+    }
+
     pub(super) fn step_at(&self, cursor: Cursor) -> Option<&Step> {
         self.sequence.steps.get(cursor.step)
     }
@@ -83,6 +89,10 @@ impl Replay {
 #[derive(Clone, Copy)]
 pub(super) struct Workbench {
     pub(super) exercise: StoredValue<Exercise>,
+    /// Whether this is a stage of *Write your own Raft*.
+    pub(super) is_stage: bool,
+    /// The scripts that the course supplies for the other stages.
+    other_stock_scripts: StoredValue<Vec<&'static str>>,
     /// The `<textarea>` with the script.
     pub(super) script_textarea: StoredValue<Element, LocalStorage>,
     pub(super) source: RwSignal<String>,
@@ -97,14 +107,18 @@ pub(super) struct Workbench {
     pub(super) attacked_source: RwSignal<String>,
     /// The number of broken runs in the attack on the script before that.
     pub(super) broken_before: RwSignal<Option<usize>>,
+    /// In a stage, the property that the attack's counterexample breaks.
+    pub(super) broken_property: RwSignal<Option<String>>,
     /// A collection on disk that only grew, with its size.
     pub(super) growth: RwSignal<Option<(String, u32)>>,
     /// The longest outage and the most requests in a run that the script has survived.
     pub(super) extent: RwSignal<(Span, u32)>,
     pub(super) replay: RwSignal<Option<Replay>>,
-    /// The code of the run that is played again after an edit, unless that is the example.
-    repeated_run: StoredValue<Option<String>>,
+    /// The task that is repeated after an edit, unless the run is the example.
+    repeated_run: StoredValue<Option<Task>>,
     pub(super) cursor: RwSignal<Cursor>,
+    /// The arrival of the message that is selected in a stage's picture. It takes the place of the cursor's step.
+    pub(super) selected_step: RwSignal<Option<Step>>,
     pub(super) pane: RwSignal<Pane>,
     /// A link's code and its script, which wait for the reader's consent.
     pub(super) linked: RwSignal<Option<(String, String)>>,
@@ -114,10 +128,13 @@ pub(super) struct Workbench {
 }
 
 impl Workbench {
-    pub(super) fn new(root: &Element) -> Option<Self> {
+    pub(super) fn new(root: &Element, protocol: &str, other_stock_scripts: Vec<&'static str>) -> Option<Self> {
         let field = find(root, "textarea[data-source]")?;
+        let exercise: Exercise = decode_message(&attribute(root, "data-repair"))?;
         let bench = Self {
-            exercise: StoredValue::new(decode_message(&attribute(root, "data-repair"))?),
+            is_stage: exercise.schedules.raft_stage.is_some(),
+            exercise: StoredValue::new(exercise),
+            other_stock_scripts: StoredValue::new(other_stock_scripts),
             source: RwSignal::new(field_value(&field)),
             script_textarea: StoredValue::new_local(field),
             syntax_error: RwSignal::default(),
@@ -126,17 +143,19 @@ impl Workbench {
             progress: RwSignal::new(Progress { total: labs::attack::RUN_COUNTS[0], ..Progress::default() }),
             attacked_source: RwSignal::default(),
             broken_before: RwSignal::default(),
+            broken_property: RwSignal::default(),
             growth: RwSignal::default(),
             extent: RwSignal::default(),
             replay: RwSignal::default(),
             repeated_run: StoredValue::default(),
             cursor: RwSignal::default(),
+            selected_step: RwSignal::default(),
             pane: RwSignal::new(if matches_media(WIDE_MEDIA_QUERY) { Pane::Run } else { Pane::Script }),
             linked: RwSignal::default(),
             job: StoredValue::default(),
             worker: StoredValue::new_local(None),
         };
-        let chunks = "repair_worker scripts scripts_queries".to_owned();
+        let chunks = format!("repair_worker {protocol} {protocol}_queries");
         bench
             .worker
             .set_value(Some(AttackWorker::new(chunks, move |report| untrack(|| bench.on_worker_report(report)))));
@@ -150,6 +169,21 @@ impl Workbench {
 
     pub(super) fn is_solved(self) -> bool {
         self.progress.with(|it| it.has_survived() && !it.is_running) && !self.is_attack_stale()
+    }
+
+    /// Whether a script is the course's work, and not the reader's.
+    pub(super) fn is_stock_script(self, source: &str) -> bool {
+        self.exercise.with_value(|it| it.script == source || it.solution == source)
+            || self.other_stock_scripts.read_value().contains(&source)
+    }
+
+    /// Returns the step whose handler is shown.
+    pub(super) fn current_step(self) -> Option<Step> {
+        self.selected_step.get().or_else(|| self.replay.read().as_ref()?.step_at(self.cursor.get()).cloned())
+    }
+
+    pub(super) fn trap_title(self, number: u32) -> Option<String> {
+        self.exercise.read_value().trap_titles.get(number as usize - 1).cloned()
     }
 
     /// Returns the warnings about the script as it is now, by line.
@@ -169,7 +203,12 @@ impl Workbench {
 
     /// Shows a pane. On a wide screen, only the run may be out of sight.
     pub(super) fn show_pane(self, pane: Pane) {
-        self.pane.set(if matches_media(WIDE_MEDIA_QUERY) { Pane::Run } else { pane });
+        match (pane, matches_media(WIDE_MEDIA_QUERY)) {
+            // The reader may be keeping the task beside the editor.
+            (Pane::Script, true) if self.is_stage => {}
+            (_, true) => self.pane.set(Pane::Run),
+            (_, false) => self.pane.set(pane),
+        }
     }
 
     pub(super) fn start_attack(self, runs: u32) {
@@ -183,7 +222,8 @@ impl Workbench {
         self.run_codes.write_value().clear();
         self.attacked_source.set(source);
         self.growth.set(None);
-        self.show_pane(Pane::Attack);
+        self.broken_property.set(None);
+        self.show_pane(if self.is_stage { Pane::Run } else { Pane::Attack });
         self.stop_worker();
         self.progress.set(Progress::started(runs));
         self.start_worker_task(Task::Attack(runs), Origin::FirstFailure);
@@ -198,7 +238,9 @@ impl Workbench {
     pub(super) fn open_numbered_run(self, number: u32) {
         let index = number as usize - 1;
         let trap = self.exercise.read_value().schedules.traps.get(index).cloned();
-        let Some(code) = trap.or_else(|| self.run_codes.read_value().get(index).cloned()) else { return };
+        let code = trap.or_else(|| self.run_codes.read_value().get(index).cloned());
+        // A stage generates its runs from their numbers.
+        let Some(code) = self.is_stage.then(String::new).or(code) else { return };
         self.stop_worker();
         self.progress.write().forget_failure();
         self.show_pane(Pane::Run);
@@ -213,10 +255,15 @@ impl Workbench {
 
     /// Plays the run that is shown with the script as it is now. One that only showed an error gives way to the example.
     pub(super) fn replay_with_current_script(self) {
-        let example = || (self.exercise.read_value().schedules.example.clone(), Origin::Example);
-        let (code, origin) = self.repeated_run.get_value().map_or_else(example, |code| (code, Origin::SameFaults));
+        let example = || (Task::Replay(self.exercise.read_value().schedules.example.clone()), Origin::Example);
+        let (task, origin) = self.repeated_run.get_value().map_or_else(example, |task| (task, Origin::SameFaults));
         self.stop_worker();
-        self.start_worker_task(Task::Replay(code), origin);
+        self.start_worker_task(task, origin);
+    }
+
+    pub(super) fn replay_example(self) {
+        self.repeated_run.set_value(None);
+        self.replay_with_current_script();
     }
 
     /// Asks for the script in the page's address, without running it. Returns whether there is one.
@@ -257,14 +304,18 @@ impl Workbench {
                 self.linked.set(Some((code, script)));
                 self.show_pane(Pane::Script);
             }
-            (Report::Replayed { code, sequence, violation }, _) => {
-                let is_uneventful = origin == Origin::Example && violation.is_none();
-                let step = if is_uneventful { 0 } else { sequence.steps.len().saturating_sub(1) };
-                self.cursor.set(Cursor { step, line: None });
-                let replay = Replay { encoded_run: code, source, origin, sequence, violation };
-                let is_worth_repeating = origin != Origin::Example && replay.sequence.script_error.is_none();
-                self.repeated_run.set_value(is_worth_repeating.then(|| replay.encoded_run.clone()));
-                self.replay.set(Some(replay));
+            (Report::Shrunk(found), Task::Attack(_)) if self.is_stage && found.promise != NO_ERRORS => {
+                self.broken_property.set(Some(found.promise.clone()));
+                self.progress.write().found = Some(found);
+            }
+            (Report::Replayed { code, sequence, violation }, task) => {
+                // A stage's faults follow the script's events, so another script needs them generated again.
+                let task = match (task, &self.progress.read().found) {
+                    (Task::Attack(_), Some(found)) if self.is_stage => Task::Open(found.run_number, String::new()),
+                    (task @ (Task::Open(..) | Task::Replay(_)), _) if self.is_stage => task,
+                    _ => Task::Replay(code.clone()),
+                };
+                self.show_replay(Replay { encoded_run: code, source, origin, task, sequence, violation });
             }
             (Report::Finished, task) => {
                 self.progress.write().is_running = false;
@@ -274,14 +325,30 @@ impl Workbench {
         }
     }
 
+    fn show_replay(self, replay: Replay) {
+        let is_example = replay.origin == Origin::Example;
+        self.cursor.set(match replay.violation {
+            None if self.is_stage => Cursor::NONE,
+            None if is_example => Cursor::default(),
+            _ if replay.is_unfinished_example() => Cursor::NONE,
+            _ => Cursor { step: replay.sequence.steps.len().saturating_sub(1), line: None },
+        });
+        let is_worth_repeating = !is_example && replay.sequence.script_error.is_none();
+        self.repeated_run.set_value(is_worth_repeating.then(|| replay.task.clone()));
+        self.replay.set(Some(replay));
+    }
+
     fn on_task_finished(self, task: &Task, source: &str) {
         let has_failed = self.progress.read().failure.is_some();
         let is_outdated = self.replay.read().as_ref().is_none_or(|replay| replay.source != source);
-        if matches!(task, Task::Attack(_)) && self.is_solved() && source != self.exercise.read_value().solution {
+        let has_survived = matches!(task, Task::Attack(_)) && self.is_solved();
+        if has_survived && !self.is_stock_script(source) {
             let _ = Event::new("survived").map(|event| self.script_textarea.read_value().dispatch_event(&event));
         }
         let is_compiled = self.syntax_error.read().is_none();
-        if is_outdated && is_compiled && !has_failed && matches!(task, Task::Attack(_) | Task::ReadLink(_)) {
+        if has_survived && self.is_stage {
+            self.replay_example();
+        } else if is_outdated && is_compiled && !has_failed && matches!(task, Task::Attack(_) | Task::ReadLink(_)) {
             self.replay_with_current_script();
         }
     }

@@ -1,0 +1,93 @@
+//! The parts around a stage's lab: the run's title, the buttons that step through it, and the current handler.
+
+use labs::attack::repair::Task;
+use leptos::prelude::*;
+use model::view::sequence::Step;
+use viz::stage::words::process_names;
+
+use super::cluster::{Cluster, with_lab};
+use crate::components::attack::inline_code_view;
+use crate::components::repair::run::{fields_view, line_sentence, step_button};
+use crate::components::repair::workbench::{Cursor, Origin, Workbench};
+
+#[component]
+pub(super) fn LabHeader(bench: Workbench, cluster: Cluster) -> impl IntoView {
+    let story_step = move |forward: bool| {
+        Signal::derive(move || {
+            let (replay, now) = (bench.replay.read(), bench.cursor.get().step);
+            let mut steps = replay.as_ref()?.sequence.story.iter().map(|(step, _)| *step as usize);
+            let step = if forward {
+                steps.find(|step| *step > now || now == Cursor::NONE.step)
+            } else {
+                steps.rfind(|step| *step < now)
+            };
+            Some(Cursor { step: step?, line: None })
+        })
+    };
+    view! {
+        <div class="plate-head" data-own data-component>
+            <h2 class="plate-title" id="cluster-title">{move || lab_title(bench, cluster)}</h2>
+            <span class="group" hidden=cluster.is_free>
+                <span class="group-label">"Step"</span>
+                {step_button("Previous step", "left", story_step(false), bench.cursor)}
+                {step_button("Next step", "right", story_step(true), bench.cursor)}
+            </span>
+            <button class="btn is-quiet" type="button" hidden=move || cluster.source.read().is_none() on:click=move |_| cluster.go_back()>
+                {move || if cluster.is_free.get() { "Start again" } else { "Back to your cluster" }}
+            </button>
+        </div>
+    }
+}
+
+fn lab_title(bench: Workbench, cluster: Cluster) -> String {
+    let (replay, source) = (bench.replay.read(), cluster.source.read());
+    let is_outdated = source.as_ref().is_some_and(|source| {
+        bench.syntax_error.read().is_some() || replay.as_ref().is_some_and(|replay| replay.source != *source)
+    });
+    match replay.as_ref().map(|replay| (&replay.task, replay.origin)) {
+        _ if is_outdated => "The last script that ran".to_owned(),
+        _ if cluster.is_free.get() => "Your cluster".to_owned(),
+        Some((Task::Open(number, _), _)) => {
+            bench.trap_title(*number).unwrap_or_else(|| format!("Generated run {number}"))
+        }
+        Some((_, Origin::Example)) => "A run without faults".to_owned(),
+        Some(_) => "The run in the link".to_owned(),
+        None => "An earlier run".to_owned(),
+    }
+}
+
+#[component]
+pub(super) fn HandlerPanel(bench: Workbench, cluster: Cluster) -> impl IntoView {
+    let (step, cursor) = (Memo::new(move |_| bench.current_step()), bench.cursor);
+    let line_count = move || step.read().as_ref().and_then(|it| it.state.as_ref()).map_or(0, |it| it.lines.len());
+    let previous = Signal::derive(move || Some(Cursor { line: cursor.get().line?.checked_sub(1), ..cursor.get() }));
+    let next = Signal::derive(move || {
+        let line = cursor.get().line.map_or(0, |line| line + 1);
+        (line < line_count()).then(|| Cursor { line: Some(line), ..cursor.get() })
+    });
+    let quoted_line =
+        move |step: &Step| line_sentence(bench.replay.read().as_ref()?, step.state.as_ref()?, cursor.get().line?);
+    let sentence = move || match step.get() {
+        Some(step) => quoted_line(&step).unwrap_or(step.sentence),
+        None if cluster.lacks_handler.get() => "No handler of your script runs for this message.".to_owned(),
+        None => {
+            "Pause, and press a message in the picture, to see which lines handle it and what they change.".to_owned()
+        }
+    };
+    let fields = move || {
+        cluster.source.track();
+        let step = step.get()?;
+        let names = with_lab(|state| process_names(&state.snapshot.get().view))?;
+        fields_view(&names, &step, cursor.get().line, true)
+    };
+    view! {
+        <section class="raft-handler" class:is-empty=move || step.read().is_none() aria-label="The handler" tabindex="0">
+            <span class="group" hidden=move || line_count() == 0>
+                <span class="group-label">"Line"</span>
+                {step_button("Previous line", "left", previous, cursor)}{step_button("Next line", "right", next, cursor)}
+            </span>
+            <p role="status">{move || inline_code_view(&sentence())}</p>
+            {fields}
+        </section>
+    }
+}

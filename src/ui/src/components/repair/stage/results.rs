@@ -1,0 +1,83 @@
+//! The results of a stage: the steps of the run that is shown, and the list of the attack's runs.
+
+use labs::decode_run;
+use leptos::prelude::*;
+use model::words::capitalize;
+use registry::ProtocolConfig;
+use sim::Span;
+
+use crate::components::attack::{count_with_noun, inline_code_view};
+use crate::components::repair::attack::{GeneratedRuns, TrapButton};
+use crate::components::repair::story::{EvidenceHeader, Story};
+use crate::components::repair::workbench::{Origin, Replay, Workbench};
+
+const TILE_COLUMNS: u32 = 16;
+
+#[component]
+pub(super) fn ResultPanel(bench: Workbench) -> impl IntoView {
+    let is_solved = Memo::new(move |_| bench.is_solved());
+    let is_attacking = Memo::new(move |_| bench.progress.read().is_running);
+    move || match bench.replay.get() {
+        Some(replay) if replay.origin != Origin::Example => story_view(bench, replay),
+        _ if is_solved.get() => evidence_view(bench),
+        _ if is_attacking.get() => view! {
+            <p class="raft-note">"A run appears here as soon as one fails."</p>
+            <GeneratedRuns bench columns=TILE_COLUMNS/>
+        }
+        .into_any(),
+        Some(replay) if replay.is_unfinished_example() => unfinished_view(bench, replay),
+        Some(replay) => story_view(bench, replay),
+        None => view! { <p class="raft-note">"The steps appear here once the script runs."</p> }.into_any(),
+    }
+}
+
+fn story_view(bench: Workbench, replay: Replay) -> AnyView {
+    let note = match decode_run(&replay.encoded_run).map(|(scenario, _)| scenario.protocol) {
+        Ok(ProtocolConfig::OwnRaft(config)) if config.timeouts_from > Span::ZERO => {
+            "In this run, the attack decides when election timers fire."
+        }
+        _ if replay.origin == Origin::Example => "These are your cluster’s steps when nothing disturbs it.",
+        _ => "",
+    };
+    view! { <Story bench replay><p class="raft-note">{note}</p></Story> }.into_any()
+}
+
+/// Says what the script doesn't do yet, without calling that a failure.
+fn unfinished_view(bench: Workbench, mut replay: Replay) -> AnyView {
+    let violation = replay.violation.take().unwrap_or_default();
+    let lack = capitalize(violation.split_once(": ").unwrap_or_default().1);
+    let steps = &replay.sequence.steps;
+    replay.sequence.story.retain(|(step, _)| !steps[*step as usize].is_violation);
+    let note = format!("The script runs, but doesn’t do this stage’s task yet. {lack}.");
+    view! { <Story bench replay><p class="raft-note">{inline_code_view(&note)}</p></Story> }.into_any()
+}
+
+fn evidence_view(bench: Workbench) -> AnyView {
+    let traps = bench.exercise.read_value().trap_titles.len();
+    let generated = (bench.progress.read_untracked().total as usize).saturating_sub(traps);
+    view! {
+        <EvidenceHeader bench/>
+        <dl class="repair-evidence">
+            <dt>"Held"</dt><dd>"Every property of this stage, and the cluster always recovered."</dd>
+            <dt>"Tried"</dt><dd>{format!("{} and {}.", count_with_noun(traps, "known trap"), count_with_noun(generated, "generated run"))}</dd>
+        </dl>
+    }
+    .into_any()
+}
+
+/// Lists the traps, those of the latest stage first. `trap_stages` has the number of each one's stage.
+#[component]
+pub(super) fn TrapsPanel(bench: Workbench, trap_stages: Vec<u8>) -> impl IntoView {
+    let traps: Vec<(u32, u8)> = (1..).zip(trap_stages).collect();
+    let row =
+        move |&(number, _): &(u32, u8)| view! { <label><TrapButton bench number/>{bench.trap_title(number)}</label> };
+    let group = |traps: &[(u32, u8)]| {
+        view! { <h2>{format!("Traps of stage {}", traps[0].1)}</h2>{traps.iter().map(row).collect_view()} }
+    };
+    view! {
+        <section class="repair-help raft-traps" class:is-stale=move || bench.is_attack_stale() aria-label="The attack’s runs">
+            <div class="repair-traps">{traps.chunk_by(|a, b| a.1 == b.1).rev().map(group).collect_view()}</div>
+            <GeneratedRuns bench columns=TILE_COLUMNS/>
+        </section>
+    }
+}
