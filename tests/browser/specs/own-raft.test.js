@@ -60,6 +60,7 @@ describe('a stage of the Raft', () => {
     await lab.until('the reader’s cut', (state) => hasCut(state) && state.links['A-C'] === 'none');
     await attack(page);
     await verdict(page, /^Survived 200 runs/);
+    assert.deepEqual(record.failed, []);
 
     for (const stage of ['replicate', 'serve']) {
       await page.goto(site.at(`repairs/raft-${stage}/`));
@@ -68,7 +69,7 @@ describe('a stage of the Raft', () => {
     await button(page, 'Bring my script back').click();
     assert.equal(await source(page), RIGHT);
     assert.equal(await page.locator('[data-solved]').getAttribute('data-repair-id'), 'raft-elect');
-    assert.deepEqual([record.errors, record.breaches, record.failed], [[], [], []]);
+    assert.deepEqual([record.errors, record.breaches], [[], []]);
 
     await t.test('its link asks before it runs, on a phone too', async () => {
       const other = await openRepair(

@@ -89,6 +89,7 @@ pub(super) fn render(context: &Context, repair: &Repair, stage: Stage) -> Markup
             h2 { "Editing" }
             p {
                 "In the editor, Ctrl+F finds and replaces, and Ctrl+Enter attacks; on a Mac, use Cmd. "
+                "To rename a field, tick " i { "by word" } ", so that longer names stay as they are. "
                 "To work in your own editor, press " i { "Download" } ", and run "
                 code { "cutset attack " (repair.id) " raft.rhai" } "."
             }

@@ -27,6 +27,8 @@ const SLOWDOWN: u32 = 5;
 const COUNTEREXAMPLE_SLOWDOWN: u32 = 20;
 /// The part of a run that plays by itself: under five seconds at [`SLOWDOWN`].
 const INTRO: Span = Span::from_millis(960);
+/// The intro of a cluster with a client starts here, because the client may try four servers before the leader.
+const INTRO_WITH_CLIENT_FROM: Time = Time(2_300_000);
 /// A slow script is simulated in slices, for so many real ms in each frame.
 const SEEK_BUDGET_MS: f64 = 30.0;
 const SEEK_SLICE: Span = Span::from_millis(5);
@@ -86,7 +88,7 @@ impl Cluster {
         if let (Ok((mut scenario, _)), Some(source)) = (example, self.source.get_untracked()) {
             scenario.protocol.set_script_source(&source);
             self.mount(scenario, true);
-            self.seek(self.restore_own_actions().unwrap_or(Time::ZERO), true);
+            self.seek(self.restore_own_actions().unwrap_or_else(intro_start), true);
         }
         self.bench.replay.set(None);
         self.bench.replay_example();
@@ -113,7 +115,7 @@ impl Cluster {
             self.bench.cursor.set(Cursor::NONE);
             self.seek(last_action, true);
         } else if is_example && !has_failed {
-            self.seek(Time::ZERO, true);
+            self.seek(intro_start(), true);
         } else if let (Task::Replay(link), false) = (&replay.task, has_failed) {
             self.seek(decode_run(link).ok()?.1, false);
         } else {
@@ -226,6 +228,11 @@ impl Cluster {
         self.lacks_handler.set(message.is_some() && step.is_none());
         self.bench.selected_step.set(step);
     }
+}
+
+fn intro_start() -> Time {
+    let has_client = with_lab(|state| !state.lab().scenario.clients.is_empty());
+    if has_client == Some(true) { INTRO_WITH_CLIENT_FROM } else { Time::ZERO }
 }
 
 fn build_lab(scenario: Scenario, slowdown: u32) -> Lab {

@@ -47,9 +47,9 @@ fn lab_title(bench: Workbench, cluster: Cluster) -> String {
     match replay.as_ref().map(|replay| (&replay.task, replay.origin)) {
         _ if is_outdated => "The last script that ran".to_owned(),
         _ if cluster.is_free.get() => "Your cluster".to_owned(),
-        Some((Task::Open(number, _), _)) => {
-            bench.trap_title(*number).unwrap_or_else(|| format!("Generated run {number}"))
-        }
+        Some((Task::Open(number, _), _)) => bench
+            .trap_title(*number)
+            .map_or_else(|| format!("Generated run {number}"), |title| title.replace('\'', "’")),
         Some((_, Origin::Example)) => "A run without faults".to_owned(),
         Some(_) => "The run in the link".to_owned(),
         None => "An earlier run".to_owned(),
@@ -68,7 +68,7 @@ pub(super) fn HandlerPanel(bench: Workbench, cluster: Cluster) -> impl IntoView 
     let quoted_line =
         move |step: &Step| line_sentence(bench.replay.read().as_ref()?, step.state.as_ref()?, cursor.get().line?);
     let sentence = move || match step.get() {
-        Some(step) => quoted_line(&step).unwrap_or(step.sentence),
+        Some(step) => quoted_line(&step).unwrap_or_else(|| handler_sentence(bench, &step)),
         None if cluster.lacks_handler.get() => "No handler of your script runs for this message.".to_owned(),
         None => {
             "Pause, and press a message in the picture, to see which lines handle it and what they change.".to_owned()
@@ -89,5 +89,16 @@ pub(super) fn HandlerPanel(bench: Workbench, cluster: Cluster) -> impl IntoView 
             <p role="status">{move || inline_code_view(&sentence())}</p>
             {fields}
         </section>
+    }
+}
+
+/// Leaves out a broken property, which the lab has just named, to make room for the fields.
+fn handler_sentence(bench: Workbench, step: &Step) -> String {
+    let is_error = bench.replay.read().as_ref().is_some_and(|replay| replay.sequence.script_error.is_some());
+    match step.sentence.split_once(". ") {
+        Some((first, _)) if step.is_violation && !is_error && bench.selected_step.read().is_none() => {
+            format!("{first}.")
+        }
+        _ => step.sentence.clone(),
     }
 }

@@ -69,8 +69,7 @@ fn evidence_view(bench: Workbench) -> AnyView {
 #[component]
 pub(super) fn TrapsPanel(bench: Workbench, trap_stages: Vec<u8>) -> impl IntoView {
     let traps: Vec<(u32, u8)> = (1..).zip(trap_stages).collect();
-    let row =
-        move |&(number, _): &(u32, u8)| view! { <label><TrapButton bench number/>{bench.trap_title(number)}</label> };
+    let row = move |&(number, _): &(u32, u8)| view! { <label><TrapButton bench number/>{bench.trap_title(number).map(|title| inline_code_view(&title))}</label> };
     let group = |traps: &[(u32, u8)]| {
         view! { <h2>{format!("Traps of stage {}", traps[0].1)}</h2>{traps.iter().map(row).collect_view()} }
     };
