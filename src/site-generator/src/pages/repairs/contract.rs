@@ -77,7 +77,9 @@ pub(super) fn render(context: &Context, repair: &Repair, stage: Stage) -> Markup
             @if !repair.requests.is_empty() { (clients(repair, CLIENT_BEHAVIOUR)) }
             h2 { "What this stage checks" }
             dl.raft-properties {
-                @for property in properties(stage) { dt { (property.name) } dd { (inline_markup(property.description)) "." } }
+                @for property in properties(stage) {
+                    dt { (property.name) } dd { (inline_markup(property.description)) "." }
+                }
                 dt { (PROGRESS) }
                 dd {
                     "Within 20 s of the last fault, there is one lasting leader"
