@@ -77,7 +77,9 @@ pub(super) fn render(context: &Context, repair: &Repair, stage: Stage) -> Markup
             @if !repair.requests.is_empty() { (clients(repair, CLIENT_BEHAVIOUR)) }
             h2 { "What this stage checks" }
             dl.raft-properties {
-                @for property in properties(stage) { dt { (property.name) } dd { (inline_markup(property.description)) "." } }
+                @for property in properties(stage) {
+                    dt { (property.name) } dd { (inline_markup(property.description)) "." }
+                }
                 dt { (PROGRESS) }
                 dd {
                     "Within 20 s of the last fault, there is one lasting leader"
@@ -89,6 +91,7 @@ pub(super) fn render(context: &Context, repair: &Repair, stage: Stage) -> Markup
             h2 { "Editing" }
             p {
                 "In the editor, Ctrl+F finds and replaces, and Ctrl+Enter attacks; on a Mac, use Cmd. "
+                "To rename a field, tick " i { "by word" } ", so that longer names stay as they are. "
                 "To work in your own editor, press " i { "Download" } ", and run "
                 code { "cutset attack " (repair.id) " raft.rhai" } "."
             }
