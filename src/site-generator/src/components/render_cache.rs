@@ -112,8 +112,9 @@ fn is_same_outside_lessons(old: &Course, new: &Course) -> bool {
             .iter()
             .map(|part| (&part.id, &part.title, &part.blurb, part.entries.iter().map(entry_fields).collect::<Vec<_>>()))
             .collect();
+        let repairs: Vec<_> = repairs.iter().map(|repair| (&repair.id, &repair.title, &repair.lessons)).collect();
         let branding = (authorship, &files.logo, &files.stylesheet, files.has_pictures());
-        (title, promise, parts, home, workshops, glossary, routes, moved, frozen, repairs.is_empty(), branding)
+        (title, promise, parts, home, workshops, glossary, routes, moved, frozen, repairs, branding)
     }
     shared_fields(old) == shared_fields(new)
 }

@@ -79,10 +79,11 @@ fn section_menu(context: &Context, lesson: &Lesson) -> Markup {
     }
 }
 
-/// Links to the neighbouring lessons, and to the next stop of each route that passes through this one.
+/// Links to the neighbouring lessons, to the next stop of each route through this one, and to its stage of Raft.
 pub(super) fn previous_and_next(context: &Context, current: &Lesson) -> Markup {
     let previous = context.course.lessons().take_while(|lesson| lesson.id != current.id).last();
     let next = context.course.lessons().skip_while(|lesson| lesson.id != current.id).nth(1);
+    let raft_stage = context.course.repairs.iter().find(|repair| repair.lessons.contains(&current.id));
     let link = |neighbour: Option<&Lesson>, label: &str, class: &str| {
         html! {
             @if let Some(lesson) = neighbour {
@@ -103,6 +104,11 @@ pub(super) fn previous_and_next(context: &Context, current: &Lesson) -> Markup {
             @if previous.or(next).is_some() { (link(previous, "Before", "before")) }
             (link(next, "Next", "next"))
             (route_links::after_lesson(context, current))
+            @if let Some(stage) = raft_stage {
+                a.exercise href=(context.links.to(&paths::repair(&stage.id))) {
+                    small { "Write your own Raft" } " " strong { (context.title(&stage.title)) }
+                }
+            }
         }
     }
 }
