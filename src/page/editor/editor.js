@@ -30,6 +30,7 @@ const theme = EditorView.theme({
   '&.cm-focused': { outline: '2px solid var(--ink)' },
   '.cm-scroller': { font: 'inherit' },
   '.cm-content': { caretColor: 'var(--ink)' },
+  '.cm-line': { paddingLeft: 'calc(8ch + 6px)', textIndent: '-8ch' },
   '.cm-gutters': { border: '0', paddingInline: '.4rem', background: 'var(--plate)', color: 'var(--ink-3)' },
   '.cm-panels': { zIndex: '1', borderColor: 'var(--ink-4)', background: 'var(--wash)', color: 'var(--ink)', fontFamily: 'var(--sans)' },
   '.cm-panel.cm-search :is(.cm-textfield, .cm-button)': { minHeight: '1.75rem', border: '1px solid var(--ink-4)', background: 'var(--plate)', color: 'inherit', font: 'inherit' },
@@ -89,6 +90,8 @@ function replace(field) {
   const root = host.attachShadow({ mode: 'open' });
   field.after(host);
   field.hidden = true;
+  // The editor scrolls to a marked line, but not away from a reader who is typing.
+  let isTyping = false;
   const view = new EditorView({
     doc: field.value, root, parent: root,
     extensions: [
@@ -105,6 +108,7 @@ function replace(field) {
       }),
       EditorView.updateListener.of(({ docChanged, state }) => {
         if (!docChanged || field.value === state.doc.toString()) return;
+        isTyping = true;
         field.value = state.doc.toString();
         field.dispatchEvent(new Event('input'));
       }),
@@ -113,13 +117,20 @@ function replace(field) {
   field.addEventListener('input', () => {
     if (field.value !== view.state.doc.toString()) view.dispatch({ changes: { from: 0, to: view.state.doc.length, insert: field.value } });
   });
-  new MutationObserver(() => {
-    view.dispatch({ effects: setMarks.of({ ...field.dataset }) });
+  const revealMarkedLine = () => {
     const shown = Number(field.dataset.line) || Number(field.dataset.errorLine) || Number(field.dataset.inSight);
-    if (!shown || shown > view.state.doc.lines || view.hasFocus) return;
+    if (!shown || shown > view.state.doc.lines || (view.hasFocus && isTyping)) return;
     const { top, bottom } = view.lineBlockAt(view.state.doc.line(shown).from);
     const { scrollTop, clientHeight } = view.scrollDOM;
-    if (top < scrollTop || bottom > scrollTop + clientHeight - 40) view.scrollDOM.scrollTop = top - clientHeight / 3;
+    if (top < scrollTop + 20 || bottom > scrollTop + clientHeight - 40) view.scrollDOM.scrollTop = top - clientHeight / 3;
+  };
+  addEventListener('keydown', ({ key, ctrlKey, metaKey }) => {
+    isTyping = !(key === 'Enter' && (ctrlKey || metaKey));
+    if (!isTyping) revealMarkedLine();
+  }, { capture: true });
+  new MutationObserver(() => {
+    view.dispatch({ effects: setMarks.of({ ...field.dataset }) });
+    revealMarkedLine();
   }).observe(field, { attributeFilter: ['data-ran', 'data-line', 'data-warned', 'data-error-line', 'data-error'] });
 }
 

@@ -45,7 +45,7 @@ describe('a stage of the Raft', () => {
     await page.locator('.cm-line.has-run').filter({ hasText: 'msg.term' }).first().waitFor();
 
     await attack(page);
-    await verdict(page, /^Broken Majority vote\./);
+    await verdict(page, /^Broken “Majority vote” fails/);
     const failedAt = (await lab.state()).us;
     assert.deepEqual(await findings(page), []);
     assert.ok(await page.locator('main').evaluate((main) => main.scrollHeight + main.offsetTop <= innerHeight + 1));
@@ -58,6 +58,9 @@ describe('a stage of the Raft', () => {
     await heading(page, 'This run passes now');
     await button(page, 'Back to your cluster').click();
     await lab.until('the reader’s cut', (state) => hasCut(state) && state.links['A-C'] === 'none');
+    await heading(page, 'Without faults');
+    await button(page, 'Copy link').click();
+    const linkWithCut = await page.evaluate(() => navigator.clipboard.readText());
     await attack(page);
     await verdict(page, /^Survived 200 runs/);
     assert.deepEqual(record.failed, []);
@@ -70,6 +73,13 @@ describe('a stage of the Raft', () => {
     assert.equal(await source(page), RIGHT);
     assert.equal(await page.locator('[data-solved]').getAttribute('data-repair-id'), 'raft-elect');
     assert.deepEqual([record.errors, record.breaches], [[], []]);
+
+    await t.test('a link has the reader’s own cut', async () => {
+      await page.goto(linkWithCut);
+      await button(page, 'Run the script').click();
+      await heading(page, 'The run in the link');
+      await lab.until('the cut', hasCut);
+    });
 
     await t.test('its link asks before it runs, on a phone too', async () => {
       const other = await openRepair(

@@ -44,7 +44,7 @@ fn variants(file: &str) -> Vec<Variant> {
 }
 
 fn stage(name: &str) -> &'static Repair {
-    COURSE.repairs.iter().find(|repair| repair.id == format!("raft-{name}")).expect(name)
+    COURSE.repairs.iter().find(|repair| repair.id == format!("raft-{}", name.replace('_', "-"))).expect(name)
 }
 
 fn edited(source: &str, edits: &[(impl AsRef<str>, impl AsRef<str>)]) -> String {
@@ -140,7 +140,7 @@ fn false_or_unreadable_fields_fail() {
         (request, &format!("{request} this.commit += 1;"), "Safe commits"),
         (r#"this.role = "leader";"#, "this.role = 2;", "`role` is `2`"),
         ("this.commit = 0;", "this.commit = -1;", "the number of committed entries"),
-        ("this.log = [];", "", "has no `this.log`"),
+        ("this.term = 0;", "", "has no `this.term`"),
         (request, "this.log.push(req);", "a map with a `term`"),
         (r#"set_timer("election""#, r#"set_timer("timeout""#, "no timer “election”"),
     ] {

@@ -23,7 +23,7 @@ model::named_enum! {
     pub enum Stage {
         Elect = "elect",
         Replicate = "replicate",
-        ChangeLeaders = "change-leaders",
+        ChangeLeaders = "change_leaders",
         Restart = "restart",
         Serve = "serve",
     }

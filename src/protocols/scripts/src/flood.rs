@@ -48,7 +48,7 @@ impl FloodDetector {
             return Err(ScriptError::of_capacity(
                 line,
                 format!(
-                    "its timer {name} fires over {FIRINGS_PER_SECOND} times a second, which is a flood. Set a longer one, such as 500 ms"
+                    "its timer {name} fires over {FIRINGS_PER_SECOND} times a second, which is a flood. Set a longer one"
                 ),
             ));
         }

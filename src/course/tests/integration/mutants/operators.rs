@@ -57,6 +57,7 @@ fn lose_on_restart(source: &str, field: &str) -> Mutant {
     let body = text_between(source, OPENING, CLOSING).unwrap_or_default();
     let assignment = format!("this.disk.{field} = ");
     let initial_value = text_between(body, &assignment, ";").unwrap_or("()");
+    let initial_value = initial_value.rsplit_once("?? ").map_or(initial_value, |(_, default)| default);
 
     let old_on_start = format!("{OPENING}{body}{CLOSING}");
     let new_on_start = format!("{OPENING}{body}\n{assignment}{initial_value};{CLOSING}");
@@ -78,8 +79,10 @@ fn mutate_line(code: &str) -> Vec<Mutant> {
         replace(operand, "false");
     }
 
-    // Removing a `let` would only leave its variable undefined.
-    let is_removable_statement = code.ends_with(';') && !code.starts_with("let ");
+    let continues_statement = code.starts_with(['}', '&']);
+    // Removing a declaration would only leave its variable undefined.
+    let is_removable_statement =
+        code.ends_with(';') && !code.starts_with("let ") && !code.starts_with("const ") && !continues_statement;
     let is_one_line_loop = code.starts_with("for ") && code.ends_with('}');
     if is_removable_statement || is_one_line_loop {
         replace(code, "");

@@ -46,7 +46,7 @@ fn side(servers: &[ProcessId]) -> Step {
 fn elect() -> Vec<Trap> {
     let trap = |title, server_count, steps: &[Step]| Trap::new(Stage::Elect, title, server_count, steps);
     vec![
-        trap("Nothing goes wrong", 3, &[]),
+        trap("A run without faults", 3, &[]),
         trap("All servers become candidates at once", 3, &[TimeOut(A), TimeOut(B), TimeOut(C)]),
         trap("The leader crashes", 3, &[Elect(A), Settle, Crash(A)]),
         trap("The leader is cut off, and comes back", 3, &[
@@ -234,7 +234,7 @@ fn restart() -> Vec<Trap> {
 fn serve() -> Vec<Trap> {
     let trap = |title, server_count, steps: &[Step]| Trap::new(Stage::Serve, title, server_count, steps);
     vec![
-        trap("A deposit is read back", 3, &[Elect(A), Settle, Deposit(A), Settle, Read(A), Wait]),
+        trap("A client reads the sum", 3, &[Elect(A), Settle, Deposit(A), Settle, Read(A), Wait]),
         trap("A client reads at a follower that is behind", 3, &[
             Elect(A), Settle, side(&[C]), Deposit(A), Settle, Read(C), Wait,
         ]),

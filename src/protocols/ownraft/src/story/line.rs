@@ -127,12 +127,12 @@ impl<'a> Line<'a> {
 }
 
 /// Drops minor lines, oldest first, then sums up elections, and then drops the middle of a story that is still too long.
-pub(super) fn shorten(run: Run<'_>, lines: &mut Vec<Line<'_>>) {
+pub(super) fn shorten(lines: &mut Vec<Line<'_>>) {
     let excess = lines.len().saturating_sub(LINES_WANTED);
     lines.extract_if(.., |line| line.is_minor).take(excess).for_each(drop);
     let mut first = 0;
     while first < lines.len() && lines.len() > LINES_WANTED {
-        sum_up_election(run, lines, first);
+        sum_up_election(lines, first);
         first += 1;
     }
     if lines.len() > LINES_MAX {
@@ -146,7 +146,7 @@ pub(super) fn shorten(run: Run<'_>, lines: &mut Vec<Line<'_>>) {
 }
 
 /// Makes one line of a candidacy, its votes and its victory, if nothing comes between them.
-fn sum_up_election(run: Run<'_>, lines: &mut Vec<Line<'_>>, first: usize) {
+fn sum_up_election(lines: &mut Vec<Line<'_>>, first: usize) {
     let (Some(&Change::Campaigns { term, .. }), &[(candidate, _)]) =
         (lines[first].last_change, &lines[first].handlers[..])
     else {
@@ -154,16 +154,14 @@ fn sum_up_election(run: Run<'_>, lines: &mut Vec<Line<'_>>, first: usize) {
     };
     let votes =
         lines[first + 1..].iter().take_while(|line| line.last_change == Some(&Change::Votes { candidate, term }));
-    let (last, voters) =
-        votes.fold((first + 1, Members::EMPTY), |(last, voters), line| (last + 1, voters.union(line.subjects)));
+    let last = first + 1 + votes.count();
     let is_victory =
         |line: &Line| matches!(line.last_change, Some(Change::Leads { .. })) && line.subjects == lines[first].subjects;
-    if voters.is_empty() || !lines.get(last).is_some_and(is_victory) {
+    if last == first + 1 || !lines.get(last).is_some_and(is_victory) {
         return;
     }
     let handlers = lines[first..=last].iter().flat_map(|line| line.handlers.clone()).collect();
-    let voters = run.names.join_with_and(&voters.iter().collect::<Vec<_>>());
-    lines[last].endings[0] = format!(" is elected leader of term {term} by {voters}.");
+    lines[last].endings[0] = format!(" is elected leader of term {term}.");
     lines[last].handlers = handlers;
     lines.drain(first..last);
 }

@@ -45,7 +45,7 @@ pub(crate) fn sequence(names: &Names, timeline: &Timeline<OwnRaft>) -> Sequence 
     if violation.is_none() {
         stall::add_ending(run, timeline, &turns, &mut lines);
     }
-    line::shorten(run, &mut lines);
+    line::shorten(&mut lines);
     let steps: Vec<Step> = lines.into_iter().map(|line| line.into_step(run)).collect();
     Sequence {
         names: (0..run.cluster.process_count()).map(|id| names.of(ProcessId(id)).to_owned()).collect(),

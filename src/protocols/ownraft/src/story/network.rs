@@ -18,11 +18,13 @@ pub(super) struct Network<'a> {
     partition: Vec<Link>,
     /// Whether a link has healed since the last sentence.
     has_healed: bool,
+    /// Whether any link was cut as of that sentence.
+    was_cut: bool,
 }
 
 impl<'a> Network<'a> {
     pub(super) const fn new(run: Run<'a>) -> Self {
-        Self { run, cut: Vec::new(), delays: Vec::new(), partition: Vec::new(), has_healed: false }
+        Self { run, cut: Vec::new(), delays: Vec::new(), partition: Vec::new(), has_healed: false, was_cut: false }
     }
 
     pub(super) fn counts_as_cut(&self, from: ProcessId, to: ProcessId) -> bool {
@@ -38,7 +40,7 @@ impl<'a> Network<'a> {
                 self.has_healed = true;
             }
             &EventKind::Delayed { sent, due, .. } => {
-                self.delays.extend(Envelope::of(self.run, sent).map(|it| ((it.from, it.to), due)))
+                self.delays.extend(Envelope::of(self.run, sent).map(|it| ((it.from, it.to), due)));
             }
             _ => {}
         }
@@ -47,9 +49,10 @@ impl<'a> Network<'a> {
         }
         let sides = self.find_sides(event);
         self.partition = sides.map(links_between).unwrap_or_default();
-        let opening = if core::mem::take(&mut self.has_healed) { "The partition changes: now " } else { "" };
+        let was_cut = core::mem::replace(&mut self.was_cut, !self.cut.is_empty());
+        let opening = if core::mem::take(&mut self.has_healed) && was_cut { "The partition changes: now " } else { "" };
         Some(match sides {
-            _ if self.cut.is_empty() => "The network heals.".to_owned(),
+            _ if self.cut.is_empty() => was_cut.then_some("The network heals.")?.to_owned(),
             Some([few, rest]) => format!(
                 "{opening}{} {} cut off from {}.",
                 self.list(few),

@@ -11,6 +11,7 @@ use super::network::Network;
 use super::turn::{Envelope, Turn};
 use super::{Event, Run};
 use crate::change::Change;
+use crate::invariants::{Evidence, Invariant};
 use crate::message::Kind;
 use crate::server::ELECTION_TIMER;
 use crate::words::changes::starting_state;
@@ -37,7 +38,7 @@ pub(super) fn lines<'a>(run: Run<'a>, turns: &[Turn<'a>], samples: &[&Turn<'a>])
         let line = match turns.get(turn_count).filter(|turn| turn.root.id == event.id) {
             Some(turn) => {
                 turn_count += 1;
-                if turn.violation.is_some() || printing.contains(&event.id) {
+                if turn.violation.is_some() || printing.contains(&event.id) || explains(turn, turns) {
                     Some(Line::in_detail(turn))
                 } else {
                     turn_line(turn)
@@ -53,6 +54,27 @@ pub(super) fn lines<'a>(run: Run<'a>, turns: &[Turn<'a>], samples: &[&Turn<'a>])
         }
     }
     lines
+}
+
+/// Whether a turn that changes little is needed to understand the violation in the last one.
+fn explains(turn: &Turn<'_>, turns: &[Turn<'_>]) -> bool {
+    let Some((last, violation)) = turns.last().and_then(|last| Some((last, last.violation?))) else { return false };
+    let sending = |turn: &Turn| turn.received.map(|received| received.sending.id);
+    match violation.evidence {
+        Evidence::TooFewVotes { .. } => turn.who == last.who && turn.received_kind() == Some(Kind::Vote),
+        Evidence::NoElectionTimer { .. } => {
+            turn.who == last.who
+                && turn.timer() == Some(ELECTION_TIMER)
+                && turn.handled.is_some_and(|handled| !handled.sets_timer(ELECTION_TIMER))
+        }
+        // The server that answers wrongly may have applied entries wrongly as a follower.
+        _ if violation.invariant == Invariant::RightAnswers => {
+            last.received.is_some_and(|reply| reply.from == turn.who)
+                && turn.changes.iter().any(|change| matches!(change, Change::Commits { is_leader: false, .. }))
+        }
+        // The first arrival of a duplicated message.
+        _ => turn.received.is_some() && sending(turn) == sending(last),
+    }
 }
 
 /// Merges a line into one like it, unless something that matters has happened in between.

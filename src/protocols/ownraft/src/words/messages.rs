@@ -1,6 +1,7 @@
 //! Names and labels for messages and requests.
 
 use model::Op;
+use model::words::count_with_noun;
 use protocol_scripts::{Request, Service, Value, kind_of};
 
 use crate::fields::term_of;
@@ -11,7 +12,7 @@ pub(crate) const FIELDS_SHOWN: usize = 12;
 /// The longest answer that is written on a reply in the picture.
 const LABEL_BYTES_MAX: usize = 10;
 
-/// Returns a message in the script's own words: `append (commit 0, entries [2 of term 1], prev 0)`.
+/// Returns a message in the script's own words: `append (commit 0, entries [2 items of term 1], prev 0)`.
 pub(crate) fn summarize(content: &Value) -> String {
     let kind = kind_of(content);
     let others = content.entries().iter().filter(|(key, _)| kind.is_none_or(|(kind_key, _)| **key != *kind_key));
@@ -29,9 +30,10 @@ pub(crate) fn summarize(content: &Value) -> String {
 
 fn summarize_field(value: &Value) -> String {
     let items = value.items();
+    let count = count_with_noun(items.len() as u64, "item");
     match [items.first(), items.last()].map(|item| item.and_then(term_of)) {
-        [Some(first), Some(last)] if first == last => format!("[{} of term {last}]", items.len()),
-        [Some(first), Some(last)] => format!("[{} of terms {first} to {last}]", items.len()),
+        [Some(first), Some(last)] if first == last => format!("[{count} of term {last}]"),
+        [Some(first), Some(last)] => format!("[{count} of terms {first} to {last}]"),
         _ => value.literal(),
     }
 }

@@ -4,7 +4,7 @@ use model::collections::members::Members;
 use model::view::Role;
 use model::words::{Describe as _, Names};
 use protocol_raft::{self as raft, LogPosition, Raft};
-use protocol_scripts::{Request, Scripts, Value};
+use protocol_scripts::{self as scripts, Request, Scripts, Value, quoted};
 
 use crate::fields::InvalidField;
 use crate::invariants::{Evidence, Violation};
@@ -15,6 +15,10 @@ pub(super) fn describe_violation(names: &Names, violation: &Violation) -> String
     let name_or_itself = |id| if id == violation.process { "itself" } else { names.of(id) };
     let list = |servers: Members| names.join_with_and(&servers.iter().collect::<Vec<_>>());
     match violation.evidence {
+        Evidence::Script(scripts::Violation::WrongAnswer { ref answer, ref possible, .. }) => {
+            let sums: Vec<_> = possible.iter().map(quoted).collect();
+            format!("{me} reads {}, but the sum of the deposits is {}", quoted(answer), sums.join(" or "))
+        }
         Evidence::Script(ref violation) => Scripts::describe_violation(names, violation),
         Evidence::Raft(raft::Violation::StateMachineSafety { position, first, conflicting_term: term, .. }) => {
             let (own, first) = (entry(LogPosition { term, ..position }), names.of(first));

@@ -79,6 +79,12 @@ pub(super) fn of_runtime(error: &Error, source: &str, line: u32) -> ScriptError 
         Error::ErrorDataTooLarge(..) => {
             format!("a value has more than {ENTRIES} entries or {TEXT_BYTES} bytes of text")
         }
+        Error::ErrorUnboundThis(_) if has_anonymous_function(source, line) => {
+            "a function such as `|x| …` can't use `this`, but a `for` loop can".to_owned()
+        }
+        Error::ErrorMismatchDataType(_, found, _) if found.contains("Range") => {
+            "an array can't be indexed by a range. Write `list.extract(start)` or `list.extract(start..end)`".to_owned()
+        }
         Error::ErrorUnboundThis(_) => {
             "this function has no `this`. Put `this.` before its name where you call it".to_owned()
         }

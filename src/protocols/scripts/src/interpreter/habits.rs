@@ -4,7 +4,9 @@
 const HABITS: &[(&[&str], &str)] = &[
     (&["function ", "def ", "func "], "a function is written `fn name(a, b) { … }`"),
     (&["===", "!=="], "compare with `==` and `!=`"),
-    (&["??=", "||="], "write `a = a ?? b`"),
+    (&["??=", "||="], "there is no `??=` or `||=`. Write `a = a ?? b`"),
+    (&["|| 0", "|| []", "|| #{"], "`||` needs true or false. For a default, write `a ?? b`"),
+    (&["[0;", "[false;", ".fill("], "to fill an array, write `let list = []; list.pad(length, item);`"),
     (&["++", "--"], "count with `+= 1` and `-= 1`"),
     (
         &["for (", "for(", ":= range"],
@@ -13,7 +15,7 @@ const HABITS: &[(&[&str], &str)] = &[
     (&["delete ", "del "], "remove an entry with `map.remove(key)`"),
     (&["Object."], "write `map.keys()` or `map.values()`"),
     (&["new "], "an empty map is written `#{}`, and an empty array `[]`"),
-    (&[".includes(", ".has(", ".hasOwnProperty("], "write `item in list`, or `key in map`"),
+    (&[".includes(", ".has(", ".hasOwnProperty("], "there is no such method. Write `item in list`, or `key in map`"),
     (&[".length", ".size"], "there is no `.length` or `.size`. Write `.len()`"),
     (&[".get("], "read a map with `map[key]`, or with a default: `map[key] ?? 0`"),
     (&[".items(", ".entries("], "write `for key in map.keys() { let value = map[key]; … }`"),

@@ -6,7 +6,7 @@ use crate::Value;
 use crate::value::missing_items;
 
 /// The most fields that are shown of a disk, and of the memory.
-const FIELDS_MAX: usize = 12;
+const FIELDS_MAX: usize = 20;
 /// The longest map that is shown whole when it changes.
 const WHOLE_MAP_BYTES: usize = 30;
 /// The most items that are shown of a long array that changes.
@@ -47,9 +47,12 @@ fn compare_maps(before: &Value, after: &Value, is_on_disk: bool) -> Vec<Field> {
 fn texts(before: Option<&Value>, after: Option<&Value>) -> [Option<String>; 2] {
     let whole = [before, after].map(|value| value.map(Value::literal));
     if let (Some(Value::List(old)), Some(Value::List(new))) = (before, after)
-        && old != new
         && whole.iter().flatten().any(|text| text.ends_with('…'))
     {
+        if old == new {
+            let is_log = old.iter().all(|item| item.get("req").or(item.get("term")).is_some());
+            return if is_log { [old, new].map(|items| Some(items_after(items, items.len()))) } else { whole };
+        }
         let unchanged = old.iter().zip(new.iter()).take_while(|(old, new)| old == new).count();
         return [old, new].map(|items| Some(items_after(items, unchanged)));
     }

@@ -52,7 +52,13 @@ pub(crate) fn summary(course: &Course) -> Markup {
                 }
             }
             @if course.repairs.iter().any(|repair| repair.exercise.schedules.raft_stage.is_none()) {
-                span { "Prefer code? " a href="#repairs" { "Repair a broken protocol" } "." }
+                span {
+                    "Prefer code? " a href="#repairs" { "Repair a broken protocol" }
+                    @if course.repairs.iter().any(|repair| repair.exercise.schedules.raft_stage.is_some()) {
+                        ", or " a href="#own-raft" { "write Raft" }
+                    }
+                    "."
+                }
             } @else if !course.repairs.is_empty() {
                 span { "Prefer code? " a href="#own-raft" { "Write your own Raft" } "." }
             }

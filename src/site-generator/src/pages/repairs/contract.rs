@@ -40,7 +40,8 @@ const CLUSTER: [(Stage, &str); 4] = [
     ),
     (
         Stage::ChangeLeaders,
-        "Some runs replace `term` and `log` right after `on_start`. Their entries have `index`, `term` and `req`, \
+        "Some runs begin with a given `term` and `log`, which replace those that `on_start` sets. \
+        Their entries have `index`, `term` and `req`, \
         and are deposits of 0 from a former client, `\"e\"`.",
     ),
     (Stage::Restart, "Any node can crash between two handlers, and restart with only `this.disk`."),
@@ -51,7 +52,8 @@ const CLIENT_BEHAVIOUR: &str = "A client sends one request at a time. After 500 
     `req.client` and a rising `req.seq`; a retry keeps it.";
 
 /// The Rhai that a Raft needs, beyond that of the repairs.
-const LANGUAGE: [(&str, &str); 9] = [
+const LANGUAGE: [(&str, &str); 10] = [
+    ("list.pad(n, item)", "Adds copies of an item until there are `n`, such as one for each node."),
     ("list.extract(i, n)", "Copies up to `n` items from position `i` on. Without `n`, it copies all the rest."),
     ("list.truncate(n)", "Keeps the first `n` items. `list += other` appends an array."),
     ("list[-1]", "The last item. So `log[i - 1]` is wrong when `i` is 0: treat that case separately."),
@@ -69,6 +71,7 @@ const LANGUAGE: [(&str, &str); 9] = [
 pub(super) fn render(context: &Context, repair: &Repair, stage: Stage) -> Markup {
     html! {
         section.repair-help.repair-reference aria-label="Reference" tabindex="0" {
+            p { "Further down: " a href="#handlers" { "handlers and messages" } ", and " a href="#language" { "the language" } "." }
             h2 { "The agreed fields" }
             p { (inline_markup(FIELDS_INTRO)) " The algorithm is in " (paper_link()) "." }
             (table(&FIELDS))

@@ -73,9 +73,9 @@ pub(super) fn clients(repair: &Repair, behaviour: &str) -> Markup {
 /// The sections that apply to every script.
 pub(super) fn scripting(context: &Context, more_language: &[(&str, &str)]) -> Markup {
     html! {
-        h2 { "What a script can do" }
+        h2 id="handlers" { "What a script can do" }
         (table(&API))
-        h2 { "The language, " a href="https://rhai.rs/book/language/" rel="noreferrer" { "Rhai" } }
+        h2 id="language" { "The language, " a href="https://rhai.rs/book/language/" rel="noreferrer" { "Rhai" } }
         (table(&[&LANGUAGE, more_language].concat()))
         h2 { "Limits" }
         p {

@@ -91,8 +91,14 @@ fn verdict_sentence(bench: Workbench) -> (bool, String) {
     if let Some(property) =
         bench.broken_property.get().filter(|_| progress.failure.is_none() && !bench.is_attack_stale())
     {
-        let count = format!("{broken} of {checked_runs} failed.");
-        return (true, format!("{property}. {}", if progress.is_running { "Trying the others…" } else { &count }));
+        let sentence = match progress.runs.len() {
+            _ if progress.is_running => format!("“{property}” fails. Trying the others…"),
+            count if count < progress.total as usize => {
+                format!("“{property}” fails. {broken} of the first {checked_runs} broke.")
+            }
+            _ => format!("“{property}” fails. {broken} of {checked_runs} broke."),
+        };
+        return (true, sentence);
     }
     let sentence = match &progress.failure {
         Some(why) => format!("That can’t be run: {why}."),

@@ -31,7 +31,7 @@ pub(super) fn connect_editor(bench: Workbench) {
         let replay_if_idle = move || {
             let is_current =
                 bench.replay.read_untracked().as_ref().is_some_and(|it| it.source == *bench.source.read_untracked());
-            if !is_current && !bench.progress.read_untracked().is_running {
+            if !is_current && !bench.is_worker_busy() {
                 bench.replay_with_current_script();
             }
         };
@@ -112,6 +112,13 @@ pub(super) fn ScriptTools(bench: Workbench, #[prop(optional)] children: Option<C
     }
     let reset = move |_| replace_script(bench, &bench.exercise.get_value().script, true);
     let restore = move |_| _ = earlier_versions().first().map(|version| replace_script(bench, version, false));
+    let restore_label = move || {
+        if bench.is_stage && !bench.is_stock_script(&bench.source.read()) {
+            "Swap for an earlier one"
+        } else {
+            "Bring my script back"
+        }
+    };
     let consent = move |(code, source): (String, String)| {
         let script = source.clone();
         let answer = move |agrees: bool| {
@@ -134,7 +141,7 @@ pub(super) fn ScriptTools(bench: Workbench, #[prop(optional)] children: Option<C
         <div class="repair-tools">
             <button class="btn is-main repair-attack-narrow" type="button" on:click=move |_| bench.start_attack(labs::attack::RUN_COUNTS[0])>"Attack it"</button>
             <span class="repair-keys" id="editor-keys">"Tab indents. Esc, then Tab, leaves the editor."</span>
-            <button class="btn is-quiet" type="button" hidden=move || !has_earlier.get() on:click=restore>"Bring my script back"</button>
+            <button class="btn is-quiet" type="button" hidden=move || !has_earlier.get() on:click=restore>{restore_label}</button>
             <button class="btn is-quiet" type="button" aria-disabled=move || is_original().then_some("true") on:click=reset>"Reset the script"</button>
             {children.map(|children| children())}
         </div>

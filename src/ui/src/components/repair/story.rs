@@ -24,12 +24,20 @@ pub(super) fn StoryPanel(bench: Workbench) -> impl IntoView {
 }
 
 #[component]
-pub(super) fn Story(bench: Workbench, replay: Replay, #[prop(optional)] children: Option<Children>) -> impl IntoView {
+pub(super) fn Story(
+    bench: Workbench,
+    replay: Replay,
+    /// Returns the code of the run to link instead, if the reader has changed this one.
+    #[prop(optional)]
+    changed_run: Option<fn() -> Option<String>>,
+    #[prop(optional)] children: Option<Children>,
+) -> impl IntoView {
     let (silence, is_error) = (replay.missing_answer_text(), replay.sequence.script_error.is_some());
     let Replay { encoded_run, origin, sequence, violation, .. } = replay;
     let title = match (&violation, origin) {
         (Some(_), _) => "What went wrong",
         (None, Origin::SameFaults) => "This run passes now",
+        (None, Origin::Example) if bench.is_stage => "Without faults",
         (None, _) => "What happened",
     };
     let starts: Vec<usize> = sequence.story.iter().map(|(step, _)| *step as usize).collect();
@@ -48,6 +56,7 @@ pub(super) fn Story(bench: Workbench, replay: Replay, #[prop(optional)] children
     };
     let (note, link) = (RwSignal::new(""), RwSignal::new(None));
     let copy_link = move |_| {
+        let encoded_run = changed_run.and_then(|changed| changed()).unwrap_or_else(|| encoded_run.clone());
         let address =
             format!("{}#run={encoded_run}", document().url().unwrap_or_default().split('#').next().unwrap_or_default());
         let copied = copy_to_clipboard(address.clone(), None);

@@ -196,7 +196,9 @@ impl Workbench {
     /// Takes in an edit, which makes the errors of the earlier script obsolete.
     pub(super) fn on_edit(self) {
         self.source.set(field_value(&self.script_textarea.read_value()));
-        self.stop_worker();
+        if !matches!(*self.job.read_value(), Some((_, Task::ReadLink(_), _))) {
+            self.stop_worker();
+        }
         self.syntax_error.set(None);
         self.replay.maybe_update(|replay| replay.take_if(|it| it.sequence.script_error.is_some()).is_some());
     }
@@ -229,7 +231,12 @@ impl Workbench {
         self.start_worker_task(Task::Attack(runs), Origin::FirstFailure);
     }
 
+    pub(super) fn is_worker_busy(self) -> bool {
+        self.job.read_value().is_some()
+    }
+
     pub(super) fn stop_worker(self) {
+        self.job.set_value(None);
         self.worker.write_value().iter_mut().for_each(AttackWorker::stop_job);
         self.progress.write().is_running = false;
     }
@@ -318,6 +325,7 @@ impl Workbench {
                 self.show_replay(Replay { encoded_run: code, source, origin, task, sequence, violation });
             }
             (Report::Finished, task) => {
+                self.job.set_value(None);
                 self.progress.write().is_running = false;
                 self.on_task_finished(&task, &source);
             }
@@ -340,7 +348,7 @@ impl Workbench {
 
     fn on_task_finished(self, task: &Task, source: &str) {
         let has_failed = self.progress.read().failure.is_some();
-        let is_outdated = self.replay.read().as_ref().is_none_or(|replay| replay.source != source);
+        let is_outdated = self.replay.read().as_ref().is_none_or(|replay| replay.source != *self.source.read());
         let has_survived = matches!(task, Task::Attack(_)) && self.is_solved();
         if has_survived && !self.is_stock_script(source) {
             let _ = Event::new("survived").map(|event| self.script_textarea.read_value().dispatch_event(&event));

@@ -2,7 +2,7 @@
 
 use js_sys::Date;
 use labs::attack::repair::Task;
-use labs::{AttackMode, Control, Lab, LessonText, Panel, Size, decode_run};
+use labs::{AttackMode, Control, Lab, LessonText, Panel, Size, decode_run, encode_run};
 use leptos::ev;
 use leptos::prelude::*;
 use model::scenario::Scheduled;
@@ -173,6 +173,7 @@ impl Cluster {
         }
         with_lab(|state| state.select(Selection::Nothing));
         self.seek(at, false);
+        reveal_in_story(cursor.step);
         if cursor.line.is_none() && lab.figure.get_bounding_client_rect().top() < 0.0 {
             lab.figure.scroll_into_view();
         }
@@ -228,6 +229,19 @@ impl Cluster {
         self.lacks_handler.set(message.is_some() && step.is_none());
         self.bench.selected_step.set(step);
     }
+}
+
+/// Returns the code of the lab's run, if the reader has acted on it.
+pub(super) fn changed_run() -> Option<String> {
+    with_lab(|state| state.scenario.with(|it| (*it != state.lab().scenario).then(|| encode_run(it, state.now()))))?
+}
+
+/// Scrolls the list of steps, but not the page, until a step is in sight.
+fn reveal_in_story(step: usize) -> Option<()> {
+    let (list, item) = (find_in_page(".repair-story")?, find_in_page(&format!(".story > :nth-child({})", step + 1))?);
+    let (outer, inner) = (list.get_bounding_client_rect(), item.get_bounding_client_rect());
+    list.scroll_by_with_x_and_y(0.0, (inner.top() - outer.top()).min(0.0) + (inner.bottom() - outer.bottom()).max(0.0));
+    Some(())
 }
 
 fn intro_start() -> Time {

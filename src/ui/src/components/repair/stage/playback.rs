@@ -24,6 +24,12 @@ pub(super) fn LabHeader(bench: Workbench, cluster: Cluster) -> impl IntoView {
             Some(Cursor { step: step?, line: None })
         })
     };
+    // A narrow window has the list of steps and the handler out of sight, below the lab.
+    let current_step = move || {
+        let (replay, cursor) = (bench.replay.read(), bench.cursor.get());
+        let (step, count) = (replay.as_ref()?.step_at(cursor)?, replay.as_ref()?.sequence.steps.len());
+        Some(inline_code_view(&format!("{} of {count}: {}", cursor.step + 1, handler_sentence(bench, step))))
+    };
     view! {
         <div class="plate-head" data-own data-component>
             <h2 class="plate-title" id="cluster-title">{move || lab_title(bench, cluster)}</h2>
@@ -35,6 +41,7 @@ pub(super) fn LabHeader(bench: Workbench, cluster: Cluster) -> impl IntoView {
             <button class="btn is-quiet" type="button" hidden=move || cluster.source.read().is_none() on:click=move |_| cluster.go_back()>
                 {move || if cluster.is_free.get() { "Start again" } else { "Back to your cluster" }}
             </button>
+            <p class="raft-step" aria-hidden="true">{current_step}</p>
         </div>
     }
 }
@@ -67,12 +74,14 @@ pub(super) fn HandlerPanel(bench: Workbench, cluster: Cluster) -> impl IntoView 
     });
     let quoted_line =
         move |step: &Step| line_sentence(bench.replay.read().as_ref()?, step.state.as_ref()?, cursor.get().line?);
-    let sentence = move || match step.get() {
+    let sentence = move || {
+        match step.get() {
         Some(step) => quoted_line(&step).unwrap_or_else(|| handler_sentence(bench, &step)),
         None if cluster.lacks_handler.get() => "No handler of your script runs for this message.".to_owned(),
         None => {
-            "Pause, and press a message in the picture, to see which lines handle it and what they change.".to_owned()
+            "Pause, and press a message in the picture, to see which lines handle it and what they change. A is node 0, B is node 1, and so on.".to_owned()
         }
+    }
     };
     let fields = move || {
         cluster.source.track();

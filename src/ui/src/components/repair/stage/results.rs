@@ -6,6 +6,7 @@ use model::words::capitalize;
 use registry::ProtocolConfig;
 use sim::Span;
 
+use super::cluster::changed_run;
 use crate::components::attack::{count_with_noun, inline_code_view};
 use crate::components::repair::attack::{GeneratedRuns, TrapButton};
 use crate::components::repair::story::{EvidenceHeader, Story};
@@ -31,15 +32,21 @@ pub(super) fn ResultPanel(bench: Workbench) -> impl IntoView {
     }
 }
 
-fn story_view(bench: Workbench, replay: Replay) -> AnyView {
+fn story_view(bench: Workbench, mut replay: Replay) -> AnyView {
+    if let Some(violation) = replay.violation.as_mut().filter(|_| replay.sequence.script_error.is_none()) {
+        *violation = format!("This breaks “{}", violation.replacen(": ", "”: ", 1));
+    }
     let note = match decode_run(&replay.encoded_run).map(|(scenario, _)| scenario.protocol) {
+        _ if replay.origin == Origin::SameFaults && replay.violation.is_none() => {
+            "Only a failure is shrunk, so it may have more steps now."
+        }
         Ok(ProtocolConfig::OwnRaft(config)) if config.timeouts_from > Span::ZERO => {
             "In this run, the attack decides when election timers fire."
         }
-        _ if replay.origin == Origin::Example => "These are your cluster’s steps when nothing disturbs it.",
+        _ if replay.origin == Origin::Example => "Your own cuts and crashes aren’t listed here, but the link has them.",
         _ => "",
     };
-    view! { <Story bench replay><p class="raft-note">{note}</p></Story> }.into_any()
+    view! { <Story bench replay changed_run=changed_run><p class="raft-note">{note}</p></Story> }.into_any()
 }
 
 /// Says what the script doesn't do yet, without calling that a failure.
@@ -49,7 +56,8 @@ fn unfinished_view(bench: Workbench, mut replay: Replay) -> AnyView {
     let steps = &replay.sequence.steps;
     replay.sequence.story.retain(|(step, _)| !steps[*step as usize].is_violation);
     let note = format!("The script runs, but doesn’t do this stage’s task yet. {lack}.");
-    view! { <Story bench replay><p class="raft-note">{inline_code_view(&note)}</p></Story> }.into_any()
+    view! { <Story bench replay changed_run=changed_run><p class="raft-note">{inline_code_view(&note)}</p></Story> }
+        .into_any()
 }
 
 fn evidence_view(bench: Workbench) -> AnyView {
