@@ -5,8 +5,6 @@
 pub(crate) mod distro;
 pub(crate) mod programs;
 
-use std::sync::Mutex;
-
 use crate::error::{Error, Result};
 use crate::project::Project;
 use distro::{Distro, Package};
@@ -14,8 +12,7 @@ use programs::Program;
 
 pub(crate) fn ensure_installed(project: &Project, programs: &[Program]) -> Result<()> {
     // Test steps run in parallel, but package managers can't.
-    static INSTALL_LOCK: Mutex<()> = Mutex::new(());
-    let _guard = INSTALL_LOCK.lock();
+    let _lock = project.lock("system-packages")?;
 
     let missing = find_missing(project, programs);
     if missing.is_empty() {
