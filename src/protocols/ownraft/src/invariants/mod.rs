@@ -84,7 +84,7 @@ impl InvariantMonitor {
             }
             let mut violations = Vec::new();
             let running = running_servers(processes).map(|other| other.fields.observed(other.id));
-            self.safety.check(fields.observed(server.id), running, &mut violations, &mut |_, _| {});
+            self.safety.check(fields.observed(server.id), &running, &mut violations, &mut |_, _| {});
             found.extend(violations.into_iter().map(Evidence::Raft));
             found.extend(find_lost_state(&before, fields, has_restarted));
             self.terms.check(server.id, &before, fields, &self.cluster, &mut found);

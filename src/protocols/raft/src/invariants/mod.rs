@@ -83,7 +83,7 @@ impl InvariantChecker {
     fn check(&mut self, server: &Server, processes: &[Option<RaftProcess>], violations: &mut Vec<Violation>) {
         let mut found = Vec::new();
         let running = processes.iter().flatten().filter_map(RaftProcess::server).map(observed);
-        let has_applied = self.safety.check(observed(server), running, &mut found, &mut |index, entry| {
+        let has_applied = self.safety.check(observed(server), &running, &mut found, &mut |index, entry| {
             if let Command::ClientOp { id, op } = &*entry.command
                 && index == self.effects.len() as u64 + 1
             {

@@ -77,7 +77,7 @@ impl SafetyChecker {
     pub fn check<'a>(
         &mut self,
         server: ObservedServer<'_>,
-        running: impl Iterator<Item = ObservedServer<'a>> + Clone,
+        running: &(impl Iterator<Item = ObservedServer<'a>> + Clone),
         found: &mut Vec<Violation>,
         on_committed: &mut dyn FnMut(u64, &Entry),
     ) -> bool {
@@ -231,7 +231,7 @@ impl SafetyChecker {
     fn check_applied<'a>(
         &mut self,
         server: ObservedServer<'_>,
-        running: impl Iterator<Item = ObservedServer<'a>> + Clone,
+        running: &(impl Iterator<Item = ObservedServer<'a>> + Clone),
         found: &mut Vec<Violation>,
         on_committed: &mut dyn FnMut(u64, &Entry),
     ) {

@@ -136,17 +136,17 @@ impl Runner {
             Step::Read(id) => self.ask(id, Some(Request::Read), false),
             Step::Retry(id) => self.ask(id, None, false),
             Step::Lose(from, to) => {
-                self.for_next_messages(from, to, |it, id| it.act(Action::DropMessage(it.select(id))))
+                self.for_next_messages(from, to, |it, id| it.act(Action::DropMessage(it.select(id))));
             }
             Step::Duplicate(from, to) => {
-                self.for_next_messages(from, to, |it, id| it.act(Action::DuplicateMessage(it.select(id))))
+                self.for_next_messages(from, to, |it, id| it.act(Action::DuplicateMessage(it.select(id))));
             }
             Step::Hold(from, to) => self.for_next_messages(from, to, ControlledNetwork::hold),
             Step::Release => self.network.release(),
             Step::LoseReplies(loses) => self.network.loses_replies = loses,
             Step::LoseEntries(loses) => self.network.loses_entries = loses,
             Step::UntilVotes(id) => {
-                self.wait_for_change(id, |old, new| new.vote.is_some() && (old.term, old.vote) != (new.term, new.vote))
+                self.wait_for_change(id, |old, new| new.vote.is_some() && (old.term, old.vote) != (new.term, new.vote));
             }
             Step::UntilTermChanges(id) => self.wait_for_change(id, |old, new| old.term != new.term),
             Step::UntilLogChanges(id) => self.wait_for_change(id, |old, new| old.log != new.log),
