@@ -57,10 +57,12 @@ describe('a host', { concurrency: true }, () => {
           if (seen.has(address)) continue;
           seen.add(address);
           if (page.url() !== address) await page.goto(address);
-          const mounted = await mountAll(page);
+          const isRepair = (await page.locator('textarea[data-source]').count()) > 0;
+          // A Raft stage mounts its own lab.
+          const mounted = isRepair ? [] : await mountAll(page);
           labs += mounted.length;
           // A repair's worker fetches its code late, and has it once a run is drawn.
-          if (await page.locator('textarea[data-source]').count()) await page.locator('.sequence-row, .plate[data-complete]').first().waitFor({ state: 'attached' });
+          if (isRepair) await page.locator('.sequence-row, .plate[data-complete]').first().waitFor({ state: 'attached' });
           // A page asks for its icon and for a room once it has loaded. Leaving it at once would cut those requests off.
           if (mounted.length === 0) await page.waitForLoadState('networkidle');
           const links = await page.locator('a[href]').evaluateAll((all) => all.map((one) => one.href.split('#')[0]));
