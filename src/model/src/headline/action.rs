@@ -191,12 +191,14 @@ fn cut(names: &Names, server_count: u8, sides: &[Vec<ProcessId>], links: &[(Proc
         let subject = format!("the link {first} {} {second} {}", names.join_with_and(from), names.join_with_and(to));
         return Some(Clause { active: format!("cut {subject}"), subject, predicate: "is cut".to_owned() });
     }
+    // A server on neither side still reaches both.
+    let has_all_servers = count_servers(server_count, sides.iter()) == usize::from(server_count);
     let mut sides: Vec<Vec<ProcessId>> = sides.iter().map(|side| servers_or_clients(server_count, side)).collect();
     sides.sort_by_key(Vec::len);
     let (smallest, rest) = sides.split_first()?;
     let subject = names.join_with_and(smallest);
     let off = match rest {
-        [other] if other.len() > smallest.len() => "off".to_owned(),
+        [other] if has_all_servers && other.len() > smallest.len() => "off".to_owned(),
         [other] => format!("off from {}", names.join_with_and(other)),
         _ => {
             let (active, subject) = ("cut the network in pieces".to_owned(), "the network".to_owned());
@@ -205,6 +207,10 @@ fn cut(names: &Names, server_count: u8, sides: &[Vec<ProcessId>], links: &[(Proc
     };
     let are = if smallest.len() == 1 { "is" } else { "are" };
     Some(Clause { active: format!("cut {subject} {off}"), subject, predicate: format!("{are} cut {off}") })
+}
+
+fn count_servers<'a>(server_count: u8, sides: impl Iterator<Item = &'a Vec<ProcessId>>) -> usize {
+    sides.flatten().filter(|id| id.0 < server_count).count()
 }
 
 /// Returns the servers of a side, or its clients if it has no servers.
@@ -255,8 +261,9 @@ fn cut_off_leader<P: Narrate>(ctx: &NarrationContext<'_, P>, event: &Event<P>) -
     let Kind::Cut { sides, .. } = &event.kind else { return None };
     let leader = ctx.claimed_leaders_at(event.at).pop()?;
     let side = sides.iter().find(|side| side.contains(&leader))?;
-    let few =
-        servers_or_clients(ctx.protocol.server_count(), side).len() * 2 <= usize::from(ctx.protocol.server_count());
+    let server_count = ctx.protocol.server_count();
+    let unreachable = count_servers(server_count, sides.iter().filter(|other| *other != side));
+    let few = unreachable * 2 >= usize::from(server_count);
     let parts = sides.iter().map(Vec::len).sum::<usize>() > 2;
     (few && parts).then_some(leader)
 }

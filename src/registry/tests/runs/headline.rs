@@ -51,6 +51,17 @@ fn what_the_reader_does_is_told_at_once_as_what_you_do() {
 }
 
 #[test]
+fn a_server_that_still_reaches_others_is_not_called_cut_off() {
+    let mut run = run(Vec::new(), 2_000);
+    let (id, name) = leader(&run);
+    let others = [1, 2].map(|offset| Target::Process(ProcessId((id.0 + offset) % 5)));
+    let groups = vec![vec![id.into()], others.into()];
+    run.act(Action::Partition { groups }).expect("nothing is cut yet");
+    let text = run.headline().expect("something has happened").text;
+    assert!(text.starts_with(&format!("You cut {name} off from ")) && !text.contains("still thinks"), "{text}");
+}
+
+#[test]
 fn what_a_lesson_does_is_told_as_what_happens() {
     let id = leader(&run(Vec::new(), 2_000)).0;
     let name = char::from(b'A' + id.0);
