@@ -1,11 +1,14 @@
 //! Describes the links in a chain of causes.
 
+use sim::Initiator;
+
 use crate::view::CauseLink;
 
 /// Returns the clause that goes between an event and its cause: `it had received this`.
 pub fn describe_cause_link(because: CauseLink) -> String {
     let words = match because {
-        CauseLink::ExternalAction(by) => return format!("{} did it", super::by_name(by)),
+        CauseLink::ExternalAction(Initiator::Reader) => "you did it",
+        CauseLink::ExternalAction(Initiator::Lesson) => "it was scheduled",
         CauseLink::RandomChance => "by chance",
         CauseLink::MessageReceived => "it had received this",
         CauseLink::TimerExpired => "its timer had run out",

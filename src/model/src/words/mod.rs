@@ -5,6 +5,7 @@
 //! follows the same style.
 
 mod action;
+mod author;
 mod cause_link;
 mod format;
 pub mod lazy;
@@ -18,6 +19,7 @@ use sim::{
     ClockChange, DropReason, Event, EventId, EventKind, Initiator, Monitor, OpId, ProcessId, Span, TimerOf, Trace,
 };
 
+use self::author::Author;
 use self::format::distance;
 use self::op::{completed, describe_task_outcome, invoked};
 pub use self::quote::has_words;
@@ -47,6 +49,9 @@ pub(crate) use op::{describe_setting_change, verdict};
 pub trait Describe: System<Monitor: Monitor<Self::Process, Violation: InvariantViolation>> {
     /// The invariants: the name of each, and what it guarantees.
     const INVARIANTS: &'static [(&'static str, &'static str)] = <sim::ViolationOf<Self>>::INVARIANTS;
+
+    /// Names the author of a scenario's actions.
+    const SCENARIO_AUTHOR: &'static str = "lesson";
 
     /// Describes the facts that violate an invariant.
     fn describe_violation(names: &Names, violation: &sim::ViolationOf<Self>) -> String;
@@ -91,20 +96,26 @@ pub fn describe_event<'a, P: Describe>(
     let trace = past.trace;
     let who = event.process.unwrap_or(ProcessId(u8::MAX));
     let me = names.of(who);
+    let author = |by| Author::new(by, P::SCENARIO_AUTHOR);
     let sent_message = |sent: EventId| SentMessage::find(names, trace, sent);
     match &event.kind {
         EventKind::Started => format!("{me} starts"),
-        EventKind::Crashed { by, kept_writes: 0 } => format!("{} {me}", acts(*by, "crash")),
+        EventKind::Crashed { by, kept_writes: 0 } => format!("{} {me}", author(*by).acts("crash")),
         EventKind::Crashed { by, kept_writes } => {
-            let (crashes, writes) = (acts(*by, "crash"), count_with_noun(u64::from(*kept_writes), "write"));
+            let (crashes, writes) = (author(*by).acts("crash"), count_with_noun(u64::from(*kept_writes), "write"));
             format!("{crashes} {me} in the middle of writing: {writes} without fsync reached its disk")
         }
-        EventKind::Restarted { by } => format!("{} {me}", acts(*by, "restart")),
-        EventKind::Cut { by, sides, links } => cut(names, *by, sides, links),
-        EventKind::Healed { by, links } => healed(names, *by, links),
-        EventKind::Requested { by, op } => format!("{} {me} to {}", acts(*by, "ask"), task::<P>(names, op)),
+        EventKind::Restarted { by } => format!("{} {me}", author(*by).acts("restart")),
+        EventKind::Cut { by, sides, links } => cut(names, author(*by), sides, links),
+        EventKind::Healed { by, links } => healed(names, author(*by), links),
+        EventKind::Requested { by, op } => format!("{} {me} to {}", author(*by).acts("ask"), task::<P>(names, op)),
         EventKind::Refused { by, action, error } => {
-            format!("{} {}: {}", acts(*by, "can't"), describe_action(names, action), refusal_reason(names, error))
+            format!(
+                "{} {}: {}",
+                author(*by).acts("can't"),
+                describe_action(names, action),
+                refusal_reason(names, error)
+            )
         }
         EventKind::Sent { to, message, .. } => {
             format!("{me} sends {} {}", names.of(*to), P::describe_message(names, message))
@@ -120,7 +131,7 @@ pub fn describe_event<'a, P: Describe>(
                 }
                 DropReason::ReceiverDown => format!("{what} from {from} is lost: {to} is down"),
                 DropReason::Random => format!("The link from {from} to {to} loses {what} by chance"),
-                DropReason::Injected(by) => format!("{} {what} from {from} to {to}", acts(*by, "drop")),
+                DropReason::Injected(by) => format!("{} {what} from {from} to {to}", author(*by).acts("drop")),
                 DropReason::NoLink => format!("{what} from {from} is lost: there is no link to {to}"),
                 DropReason::InboxFull => format!("{what} from {from} is lost: too much waits at {to} already"),
             }
@@ -128,7 +139,11 @@ pub fn describe_event<'a, P: Describe>(
         EventKind::TimerFired { timer, set_at } => {
             match event.cause.and_then(|cause| trace.get(cause)).map(|e| &e.kind) {
                 Some(EventKind::Expired { by, .. }) => {
-                    format!("{me}'s {} timer runs out before its time: {} did it", P::timer_name(*timer), by_name(*by))
+                    format!(
+                        "{me}'s {} timer runs out before its time: {} did it",
+                        P::timer_name(*timer),
+                        author(*by).name()
+                    )
                 }
                 _ => P::describe_timer(names, who, *timer, event.at.since(*set_at)),
             }
@@ -148,33 +163,35 @@ pub fn describe_event<'a, P: Describe>(
                 P::describe_violation(names, violation)
             )
         }
-        EventKind::Wiped { by } => format!("{} {me}'s disk", acts(*by, "empty")),
+        EventKind::Wiped { by } => format!("{} {me}'s disk", author(*by).acts("empty")),
         EventKind::FsyncSet { by, is_lying: true } => {
-            format!("{} {me}'s fsync lie: it does nothing and says that it did", acts(*by, "make"))
+            format!("{} {me}'s fsync lie: it does nothing and says that it did", author(*by).acts("make"))
         }
-        EventKind::FsyncSet { by, is_lying: false } => format!("{} {me}'s fsync work again", acts(*by, "make")),
-        EventKind::Paused { by } => format!("{} {me}", acts(*by, "pause")),
-        EventKind::Resumed { by } => format!("{} {me}", acts(*by, "resume")),
-        EventKind::Slowed { by, ms_per_input: 0 } => format!("{} {me} as fast as at first", acts(*by, "make")),
+        EventKind::FsyncSet { by, is_lying: false } => format!("{} {me}'s fsync work again", author(*by).acts("make")),
+        EventKind::Paused { by } => format!("{} {me}", author(*by).acts("pause")),
+        EventKind::Resumed { by } => format!("{} {me}", author(*by).acts("resume")),
+        EventKind::Slowed { by, ms_per_input: 0 } => format!("{} {me} as fast as at first", author(*by).acts("make")),
         EventKind::Slowed { by, ms_per_input } => {
-            format!("{} {me} slow: each input takes it {}", acts(*by, "make"), work(*ms_per_input))
+            format!("{} {me} slow: each input takes it {}", author(*by).acts("make"), work(*ms_per_input))
         }
-        EventKind::ClockSet { by, change } => clock_set(me, *by, *change),
+        EventKind::ClockSet { by, change } => clock_set(me, author(*by), *change),
         EventKind::Expired { by, timer } => {
-            format!("{} {me}'s {} timer run out before its time", acts(*by, "let"), P::timer_name(*timer))
+            format!("{} {me}'s {} timer run out before its time", author(*by).acts("let"), P::timer_name(*timer))
         }
         EventKind::Shaped { by, links, change } => {
             let links = action::links(names, links);
             match change {
-                Some(change) => format!("{} {links}: {}", acts(*by, "change"), action::describe_link_override(change)),
-                None => format!("{} {links} as at first", acts(*by, "make")),
+                Some(change) => {
+                    format!("{} {links}: {}", author(*by).acts("change"), action::describe_link_override(change))
+                }
+                None => format!("{} {links} as at first", author(*by).acts("make")),
             }
         }
         EventKind::Delayed { by, sent, due, .. } => {
-            format!("{} up {}: it arrives at {due}", acts(*by, "hold"), sent_message(*sent).with_route(names))
+            format!("{} up {}: it arrives at {due}", author(*by).acts("hold"), sent_message(*sent).with_route(names))
         }
         EventKind::Duplicated { by: Some(by), sent, .. } => {
-            format!("{} {}", acts(*by, "double"), sent_message(*sent).with_route(names))
+            format!("{} {}", author(*by).acts("double"), sent_message(*sent).with_route(names))
         }
         EventKind::Duplicated { by: None, sent, .. } => {
             let SentMessage { what, from, to } = sent_message(*sent);
@@ -188,31 +205,13 @@ pub fn describe_event<'a, P: Describe>(
     }
 }
 
-/// Begins a sentence with an author and a verb that agrees with it: `You crash`, `The lesson crashes`.
-fn acts(by: Initiator, verb: &str) -> String {
-    match (by, verb) {
-        (Initiator::Reader, _) => ["You ", verb].concat(),
-        (Initiator::Lesson, "can't") => "The lesson can't".to_owned(),
-        (Initiator::Lesson, "crash") => "The lesson crashes".to_owned(),
-        (Initiator::Lesson, "empty") => "The lesson empties".to_owned(),
-        (Initiator::Lesson, _) => ["The lesson ", verb, "s"].concat(),
-    }
-}
-
-/// Names an author within a sentence.
-fn by_name(by: Initiator) -> &'static str {
-    match by {
-        Initiator::Lesson => "the lesson",
-        Initiator::Reader => "you",
-    }
-}
-
 /// Names the author of the cut that lost a message.
-fn cut_author<P: Describe>(trace: &Trace<P>, dropped: &Event<P>) -> &'static str {
-    match dropped.cause.and_then(|cause| trace.get(cause)).map(|cause| &cause.kind) {
-        Some(EventKind::Cut { by, .. }) => by_name(*by),
-        _ => by_name(Initiator::Lesson),
-    }
+fn cut_author<P: Describe>(trace: &Trace<P>, dropped: &Event<P>) -> String {
+    let by = match dropped.cause.and_then(|cause| trace.get(cause)).map(|cause| &cause.kind) {
+        Some(EventKind::Cut { by, .. }) => *by,
+        _ => Initiator::Lesson,
+    };
+    Author::new(by, P::SCENARIO_AUTHOR).name()
 }
 
 /// A message's description, sender and receiver, taken from its `Sent` event.
@@ -238,8 +237,8 @@ impl SentMessage {
     }
 }
 
-fn cut(names: &Names, by: Initiator, sides: &[Vec<ProcessId>], links: &[(ProcessId, ProcessId)]) -> String {
-    let cuts = acts(by, "cut");
+fn cut(names: &Names, author: Author, sides: &[Vec<ProcessId>], links: &[(ProcessId, ProcessId)]) -> String {
+    let cuts = author.acts("cut");
     // A one-way cut contains no link in both directions.
     let one_way = links.first().is_some_and(|_| !links.iter().any(|&(a, b)| links.contains(&(b, a))));
     match (sides, links) {
@@ -258,8 +257,8 @@ fn cut(names: &Names, by: Initiator, sides: &[Vec<ProcessId>], links: &[(Process
     }
 }
 
-fn healed(names: &Names, by: Initiator, links: &[(ProcessId, ProcessId)]) -> String {
-    let heals = acts(by, "heal");
+fn healed(names: &Names, author: Author, links: &[(ProcessId, ProcessId)]) -> String {
+    let heals = author.acts("heal");
     match *links {
         [(a, b)] => format!("{heals} the link from {} to {}", names.of(a), names.of(b)),
         [(a, b), (c, d)] if (a, b) == (d, c) => {
@@ -269,8 +268,8 @@ fn healed(names: &Names, by: Initiator, links: &[(ProcessId, ProcessId)]) -> Str
     }
 }
 
-fn clock_set(me: &str, by: Initiator, change: ClockChange) -> String {
-    let (sets, makes) = (acts(by, "set"), acts(by, "make"));
+fn clock_set(me: &str, author: Author, change: ClockChange) -> String {
+    let (sets, makes) = (author.acts("set"), author.acts("make"));
     match change {
         ClockChange::Step(us) if us < 0 => format!("{sets} {me}'s clock back by {}", distance(us)),
         ClockChange::Step(us) => format!("{sets} {me}'s clock ahead by {}", distance(us)),

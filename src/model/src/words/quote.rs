@@ -1,7 +1,7 @@
 //! Lab files name an event by quoting a part of its sentence. A quote of a released wording still names that event.
 
 /// Today's words, each with the released words that they have replaced.
-const EARLIER_WORDS: [(&str, &str); 24] = [
+const EARLIER_WORDS: [(&str, &str); 26] = [
     (": that would change nothing", ": it is so already"),
     ("repair ticket", "call-out"),
     ("gets a watch event: ", "is told that "),
@@ -26,6 +26,8 @@ const EARLIER_WORDS: [(&str, &str); 24] = [
     (" as sent", ""),
     (" redelivers order ", " sends order "),
     (" rejects ", " refuses "),
+    ("The attack ", "The lesson "),
+    (" the attack", " the lesson"),
 ];
 
 /// Whether a sentence has these words, or had them in a released wording.
@@ -49,6 +51,7 @@ mod tests {
     #[test]
     fn a_released_wording_names_the_same_event_and_no_other() {
         let cases = [
+            ("The attack crashes A", "The lesson crashes A", "You crash A"),
             ("B gets the lock, with token 2", "B gets lock 2", "B gets lock 3"),
             ("DB redelivers order 1 to Courier", "DB sends order 1 to Courier again", "order 2 to Courier again"),
             ("DB aborts B: there is a deadlock", "DB refuses B: transactions are waiting", "DB refuses A"),

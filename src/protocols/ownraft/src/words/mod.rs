@@ -16,6 +16,8 @@ use crate::server::{ELECTION_TIMER, HEARTBEAT_TIMER};
 use crate::{Note, OwnRaft, Timer, progress};
 
 impl Describe for OwnRaft {
+    const SCENARIO_AUTHOR: &'static str = "attack";
+
     fn describe_violation(names: &Names, violation: &Violation) -> String {
         violations::describe_violation(names, violation)
     }
