@@ -163,7 +163,7 @@ impl Server {
 impl RoleHandler<OwnRaftProcess> for Server {
     fn start(&mut self, ctx: &mut Ctx<'_>) {
         let cluster = Rc::clone(&self.cluster);
-        let given = cluster.config.given.iter().find(|given| given.server == self.id && ctx.clock() == Time::ZERO);
+        let given = cluster.config.given.iter().find(|given| given.server == self.id && !self.node.has_run());
         self.step(None, ctx, |node, ctx| {
             node.start(ctx);
             if let Some(given) = given {

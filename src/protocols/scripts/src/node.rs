@@ -105,6 +105,11 @@ impl Node {
         }
     }
 
+    /// Whether it has ever run a handler, before a crash or since.
+    pub const fn has_run(&self) -> bool {
+        self.steps > 0
+    }
+
     /// Returns the slot of a timer that is set.
     pub fn timer_slot(&self, name: &str) -> Option<u8> {
         self.timers.iter().position(|slot| slot.as_deref() == Some(name)).map(|slot| slot as u8)

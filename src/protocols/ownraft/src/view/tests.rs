@@ -63,6 +63,16 @@ fn a_crashed_server_shows_what_it_would_restart_with() {
 }
 
 #[test]
+fn a_restart_does_not_bring_back_a_given_log_that_was_never_saved() {
+    let mut scenario = scenario(Stage::Replicate, &[], &[]);
+    scenario.script = vec![action_at(0, Action::Crash(B.into())), action_at(0, Action::Restart(B.into()))];
+    scenario.protocol.0.given =
+        [A, B].map(|server| InitialDisk { server, term: 1, voted_for: None, log_entry_terms: vec![1] }).into();
+    let view = run_until(&scenario, ms(5)).view();
+    assert_eq!((view.nodes[0].log.last_index, view.nodes[1].log.last_index), (1, 0));
+}
+
+#[test]
 fn a_story_merges_alike_steps_and_ends_with_the_faulty_handler() {
     let cut = |to: ProcessId| action_at(45, Action::Cut { from: A.into(), to: to.into(), both_ways: true });
     let bug = ("req: req });", "req: req }); this.commit = 1; print(\"done\");");
