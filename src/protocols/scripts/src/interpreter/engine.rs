@@ -54,31 +54,41 @@ struct Host {
     printed: Vec<String>,
 }
 
+struct Compiled {
+    script: Rc<Script>,
+    /// The latest settings that had it, so that a handler needn't compare the source.
+    config: Option<Arc<ScriptsConfig>>,
+}
+
 thread_local! {
     static ENGINE: Engine = engine();
     static HOST: RefCell<Host> = RefCell::default();
     /// The latest script: a hunt runs the same one hundreds of times.
-    static COMPILED: RefCell<Option<Rc<Script>>> = const { RefCell::new(None) };
-    /// The same by its run's settings, so that a handler needn't compare the source.
-    static RUNNING: RefCell<Option<(Arc<ScriptsConfig>, Rc<Script>)>> = const { RefCell::new(None) };
+    static COMPILED: RefCell<Option<Compiled>> = const { RefCell::new(None) };
     /// Each node's latest `this`, whose memory its next handler reuses.
     static SPARE_STATES: RefCell<[Dynamic; limits::NODES]> = RefCell::default();
 }
 
 pub(super) fn compiled(source: &str) -> Result<Rc<Script>, ScriptError> {
-    if let Some(script) = COMPILED.with_borrow(Clone::clone).filter(|script| script.source == source) {
+    if let Some(script) = cached_script(|it| it.script.source == source) {
         return Ok(script);
     }
     let script = Rc::new(ENGINE.with(|engine| Script::compile(engine, source))?);
-    COMPILED.set(Some(Rc::clone(&script)));
+    COMPILED.set(Some(Compiled { script: Rc::clone(&script), config: None }));
     Ok(script)
 }
 
 fn script_of(config: &Arc<ScriptsConfig>) -> Result<Rc<Script>, ScriptError> {
-    RUNNING.with_borrow_mut(|running| match running {
-        Some((known, script)) if Arc::ptr_eq(known, config) => Ok(Rc::clone(script)),
-        _ => compiled(&config.source.0).inspect(|script| *running = Some((Arc::clone(config), Rc::clone(script)))),
-    })
+    if let Some(script) = cached_script(|it| it.config.as_ref().is_some_and(|known| Arc::ptr_eq(known, config))) {
+        return Ok(script);
+    }
+    let script = compiled(&config.source.0)?;
+    COMPILED.set(Some(Compiled { script: Rc::clone(&script), config: Some(Arc::clone(config)) }));
+    Ok(script)
+}
+
+fn cached_script(matches: impl FnOnce(&Compiled) -> bool) -> Option<Rc<Script>> {
+    COMPILED.with_borrow(|cached| cached.as_ref().filter(|it| matches(it)).map(|it| Rc::clone(&it.script)))
 }
 
 pub(crate) fn execute(cluster: &Cluster, me: ProcessId, call: &Call, is_traced: bool) -> Execution {
