@@ -66,7 +66,8 @@ impl Reencode for Renamer {
     ) -> Result<(), reencode::Error> {
         for import in section.into_imports() {
             let import = import?;
-            let name = self.shorten(import.name);
+            // One stub serves all of the loader's functions. Given one name, Binaryen merges their imports.
+            let name = if import.module == glue::LOADER { "load".to_owned() } else { self.shorten(import.name) };
             imports.import(import.module, &name, self.entity_type(import.ty)?);
         }
         Ok(())
@@ -95,6 +96,7 @@ mod tests {
         let mut exports = ExportSection::new();
         types.ty().function([], []);
         imports.import("./app_bg.js", "__wbg_log_d864b623500ae65d", EntityType::Function(0));
+        imports.import(glue::LOADER, "__wasm_split_load_menus", EntityType::Function(0));
         exports.export("run_8bab929997facc74_1", ExportKind::Func, 0).export("mount_lab", ExportKind::Func, 0);
         let mut module = Module::new();
         module.section(&types).section(&imports).section(&exports);
@@ -112,6 +114,6 @@ mod tests {
                 _ => {}
             }
         }
-        assert_eq!(names, ["$0", "$1", "mount_lab"]);
+        assert_eq!(names, ["$0", "load", "$1", "mount_lab"]);
     }
 }

@@ -24,7 +24,7 @@ for (const file of files) {
   const module = binaryen.readBinary(readFileSync(file));
   module.setFeatures(BulkMemory | BulkMemoryOpt | Multivalue | MutableGlobals | NontrappingFPToInt | ReferenceTypes | SignExt);
   module.optimize();   // a second round would save only 0.15 %
-  module.runPasses(['strip-debug', 'strip-producers']);
+  module.runPasses(['strip-debug', 'strip-producers', 'strip-target-features']);
   writeFileSync(file, module.emitBinary());
   module.dispose();
 }
