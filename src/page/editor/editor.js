@@ -8,6 +8,7 @@ import { searchKeymap } from '@codemirror/search';
 import { StateEffect, StateField } from '@codemirror/state';
 import { Decoration, EditorView, keymap, lineNumbers, WidgetType } from '@codemirror/view';
 import { tags } from '@lezer/highlight';
+import { addLineNumbers } from './line-numbers.js';
 
 /** @param {string} list */
 const words = list => Object.fromEntries(list.split(' ').map(word => [word, true]));
@@ -136,4 +137,7 @@ function replace(field) {
 
 // A phone's keyboard works best in a plain text box.
 const field = document.querySelector('textarea[data-source]');
-if (field instanceof HTMLTextAreaElement && 'adoptedStyleSheets' in document && !matchMedia('(pointer: coarse)').matches) replace(field);
+if (field instanceof HTMLTextAreaElement) {
+  if ('adoptedStyleSheets' in document && !matchMedia('(pointer: coarse)').matches) replace(field);
+  else addLineNumbers(field);
+}

@@ -93,6 +93,8 @@ describe('a stage of the Raft', () => {
       assert.equal(await source(other.page), solutionOf('start'));
       await button(other.page, 'Run the script').click();
       await heading(other.page, 'What went wrong');
+      const lineNumbers = (await other.page.locator('.line-numbers').textContent()).split('\n');
+      assert.equal(Number(lineNumbers.at(-1)), (await source(other.page)).split('\n').length);
       assert.equal(await other.page.evaluate(overflow), 0);
       assert.deepEqual(await findings(other.page), []);
     });

@@ -11,7 +11,7 @@ use crate::shell;
 use crate::tools::npm;
 
 pub(crate) const SOURCE_DIR: &str = "src/page/editor";
-const SOURCE_FILES: [&str; 3] = ["package.json", "package-lock.json", "editor.js"];
+const SOURCE_FILES: [&str; 4] = ["package.json", "package-lock.json", "editor.js", "line-numbers.js"];
 
 /// Installs CodeMirror and builds the bundle, unless it is up to date.
 pub(crate) fn bundle(project: &Project) -> Result<()> {

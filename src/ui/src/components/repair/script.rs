@@ -156,7 +156,7 @@ fn message_view(line: u32, message: &str) -> AnyView {
 pub(super) fn Warnings(bench: Workbench) -> impl IntoView {
     let warnings = Memo::new(move |_| bench.current_warnings());
     let item = move |Warning { line, message }| {
-        // A phone's text box has no line numbers.
+        // A phone's text box doesn't mark the line.
         let code = (1..)
             .zip(bench.source.read().lines())
             .find(|(number, _)| *number == line)
