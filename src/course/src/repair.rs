@@ -89,7 +89,7 @@ impl AttackResult {
             Report::Replayed { code, sequence, violation } => {
                 self.failure_steps = sequence.story.into_iter().map(|(_, line)| line).collect();
                 self.run_code = Some(code);
-                self.failure_summary = violation;
+                self.failure_summary = violation.as_ref().map(ToString::to_string);
             }
             Report::SyntaxError { line, message, .. } => self.failure_summary = Some(format!("line {line}: {message}")),
             Report::Warnings(warnings) => repair::add_warnings(&mut self.warnings, warnings).into_iter().for_each(warn),

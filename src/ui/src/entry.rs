@@ -57,6 +57,7 @@ split_points! {
     raft_stage: fn() = repair::stage::mount;
     attack_worker: fn(&str, &Function) = worker::attack_lab;
     repair_worker: fn(&str, &Function) = worker::attack_script;
+    raft_worker: fn(&str, &Function) = worker::attack_raft;
 }
 
 /// The function that draws a scene, and the parts around it.
@@ -113,14 +114,17 @@ fn register_protocol(chunk: &str) {
     }
 }
 
-/// Runs a job in a worker that has loaded these chunks: one of the two for workers, and then those of a protocol.
+/// Runs a job in a worker that has loaded these chunks: a worker's own, and then those of a protocol.
 /// `post` gets the reports.
 #[wasm_bindgen]
 pub fn run_job(chunks: &str, job: &str, post: &Function) {
     let (own, protocol) = chunks.split_once(' ').unwrap_or_default();
     protocol.split(' ').for_each(register_protocol);
-    let run =
-        if own == "repair_worker" { poll_loaded(split::repair_worker()) } else { poll_loaded(split::attack_worker()) };
+    let run = match own {
+        "repair_worker" => poll_loaded(split::repair_worker()),
+        "raft_worker" => poll_loaded(split::raft_worker()),
+        _ => poll_loaded(split::attack_worker()),
+    };
     if let Some(run) = run {
         run(job, post);
     }

@@ -16,7 +16,11 @@ pub(crate) fn attack_lab(job: &str, post: &Function) {
 
 /// Has a chunk of its own, so that an attack on a lab doesn't fetch the interpreter.
 pub(crate) fn attack_script(job: &str, post: &Function) {
-    run_and_post_reports(attack::repair::run_job, job, post);
+    run_and_post_reports(attack::repair::run_repair_job, job, post);
+}
+
+pub(crate) fn attack_raft(job: &str, post: &Function) {
+    run_and_post_reports(attack::repair::run_raft_job, job, post);
 }
 
 fn run_and_post_reports(work: Job, job: &str, post: &Function) {

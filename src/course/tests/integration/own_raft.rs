@@ -158,7 +158,7 @@ fn a_counterexample_opens_from_its_link_and_from_its_number_until_it_is_fixed() 
             let mut last_report = None;
             attack::repair::run(&exercise.schedules, source, task, &mut |report| last_report = Some(report)).unwrap();
             let Some(Report::Replayed { violation, .. }) = last_report else { panic!("{last_report:?}") };
-            violation
+            violation.as_ref().map(ToString::to_string)
         };
         let result = try_traps(repair, &exercise.script);
         let open = Task::Open(result.failure_run.unwrap(), String::new());

@@ -222,7 +222,7 @@ fn replaying_a_shrunk_failure_still_demands_answers() {
         attack::repair::run(&repair.exercise.schedules, source, &replay, &mut |report| last_report = Some(report))
             .unwrap();
         let Some(Report::Replayed { violation, .. }) = last_report else { panic!("{last_report:?}") };
-        violation
+        violation.as_ref().map(ToString::to_string)
     };
     assert!(replay_violation(&source("wrong-waits-for-ever")).unwrap().contains("still has no answer"));
     assert_eq!(replay_violation(&repair.exercise.solution), None);

@@ -19,7 +19,7 @@ use shrink::{describe_counterexample, shrink_lab_run};
 
 pub use message::{decode_message, encode_message};
 pub use plan::{FaultGroup, Plan, Preset, RUN_COUNTS};
-pub use report::{Counterexample, Mark, Outcome, Report, RunReport};
+pub use report::{Counterexample, Mark, Outcome, Report, RunReport, Violation};
 pub use target::{DeclaredPromise, Target};
 
 /// The worker's entry point. `job` holds a run code, an optional promise and a [`Plan`]; see [`encode_message`].

@@ -21,12 +21,7 @@ pub enum Report {
     /// Shrinking has finished.
     Shrunk(Counterexample),
     /// A repair's run, step by step.
-    Replayed {
-        code: String,
-        sequence: Sequence,
-        /// A description of the broken promise, if there is one.
-        violation: Option<String>,
-    },
+    Replayed { code: String, sequence: Sequence, violation: Option<Violation> },
     /// The code of the repair run that was just checked, without the script's source.
     Schedule(String),
     /// Likely mistakes in a repair's script, in addition to those already reported.
@@ -49,6 +44,24 @@ pub enum Report {
     Failed(String),
     /// The last report of a job.
     Finished,
+}
+
+/// What went wrong in a script's run.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Violation {
+    /// The name of the broken property. Only a Raft stage names it.
+    pub property: Option<String>,
+    /// A sentence without its full stop.
+    pub description: String,
+}
+
+impl core::fmt::Display for Violation {
+    fn fmt(&self, formatter: &mut core::fmt::Formatter<'_>) -> core::fmt::Result {
+        match &self.property {
+            Some(property) => write!(formatter, "{property}: {}", self.description),
+            None => formatter.write_str(&self.description),
+        }
+    }
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]

@@ -45,9 +45,9 @@ const LAB_COMPONENTS: [&str; 5] = ["details", "menus", "playground", "raft_stage
 /// The chunks of `ui::components` that a page can load without a lab.
 const STANDALONE_COMPONENTS: [&str; 4] = ["history", "files", "presenter", "repair"];
 /// The chunks that only a Web Worker loads.
-const WORKERS: [&str; 2] = ["attack_worker", "repair_worker"];
-/// The protocols that run scripts.
-const SCRIPTED: [&str; 2] = ["ownraft", "scripts"];
+const WORKERS: [&str; 3] = ["attack_worker", "raft_worker", "repair_worker"];
+/// The protocols that run scripts, each with the worker that attacks it.
+const SCRIPTED: [(&str, &str); 2] = [("ownraft", "raft_worker"), ("scripts", "repair_worker")];
 /// These chunks are fetched together with `controls`, on pages that need them.
 const ILLUSTRATIONS: [&str; 3] = ["drawings", "scenes", "request_scenes"];
 
@@ -64,13 +64,14 @@ fn choose_file(chunk: &str, users: &[&str], size: usize) -> String {
     }
 }
 
-/// Workers get their own copies, so they don't affect the page's files. They only share the code of `scripts`.
+/// Workers get their own copies, so they don't affect the page's files. They only share the code of their scripted protocol.
 fn choose_with_workers(chunk: &str, users: &[&str], size: usize) -> String {
     let page_users: Vec<&str> = users.iter().copied().filter(|user| !WORKERS.contains(user)).collect();
-    match page_users.iter().find(|user| user.starts_with("scripts")) {
-        Some(scripts) if chunk == "repair_worker" => choose_file(scripts, &page_users, size),
-        _ if WORKERS.contains(&chunk) => chunk.to_owned(),
-        _ => choose_file(chunk, &page_users, size),
+    let protocol = scripted_protocol_of(chunk);
+    match page_users.iter().find(|user| Some(user.trim_end_matches("_queries")) == protocol) {
+        Some(user) => choose_file(user, &page_users, size),
+        None if WORKERS.contains(&chunk) => chunk.to_owned(),
+        None => choose_file(chunk, &page_users, size),
     }
 }
 
@@ -134,10 +135,15 @@ fn choose_for_labs(chunk: &str, users: &[&str], is_large: bool) -> String {
     }
 }
 
-/// Whether all the protocols that run scripts need a module, and nothing else does but their worker.
+/// Whether all the protocols that run scripts need a module, and nothing else does but their workers.
 fn is_interpreter(users: &[&str]) -> bool {
-    let protocols = users.iter().filter(|user| **user != "repair_worker").map(|user| user.trim_end_matches("_queries"));
-    protocols.collect::<BTreeSet<_>>() == SCRIPTED.into()
+    let protocols =
+        users.iter().filter(|user| scripted_protocol_of(user).is_none()).map(|user| user.trim_end_matches("_queries"));
+    protocols.collect::<BTreeSet<_>>() == SCRIPTED.map(|(protocol, _)| protocol).into()
+}
+
+fn scripted_protocol_of(worker: &str) -> Option<&'static str> {
+    SCRIPTED.iter().find(|(_, other)| *other == worker).map(|(protocol, _)| *protocol)
 }
 
 fn is_tab(chunk: &str) -> bool {
@@ -205,6 +211,8 @@ mod tests {
         for size in [100, 2 * MAX_COPIED_BYTES] {
             assert_eq!(files(&["ownraft", "ownraft_queries", "repair_worker", "scripts"], size), ["interpreter"; 4]);
             assert_eq!(files(&["ownraft", "repair_worker"], size), ["ownraft", "repair_worker"]);
+            assert_eq!(files(&["ownraft", "raft_worker"], size), ["ownraft"; 2]);
+            assert_eq!(files(&["ownraft", "raft_worker", "scripts"], size), ["interpreter"; 3]);
         }
         assert_eq!(files(&["ownraft", "quorum", "scripts"], 100), ["ownraft", "quorum", "scripts"]);
     }

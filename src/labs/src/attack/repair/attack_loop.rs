@@ -1,52 +1,19 @@
 //! Checks a script against one run after another, and picks the failure to show.
 
 use model::system::EVERY_REQUEST_ANSWERED;
-use registry::Scenario;
 use registry::scripts::{HandlerCache, NO_ERRORS, PROGRESS};
-use sim::Span;
 
 use super::replay::{CheckedRun, check_and_record};
-use super::scenarios::encode_without_source;
+use super::run_source::{Failure, FailureKind, RunSource};
 use crate::attack::report::{Mark, Outcome, Report, RunReport};
 
 /// The budget for the remaining runs once a failure has been shown, in units of [`HandlerCache::cost`].
 const BUDGET_AFTER_FAILURE: u64 = 10_000_000;
 
-/// The runs of an attack, numbered from 1. The traps come first.
-pub(super) trait RunSource {
-    fn trap_count(&self) -> u32;
-
-    /// Of several failures, the one with the lowest rank is shown.
-    fn rank(&self, failure: &Failure) -> (FailureKind, usize) {
-        (failure.kind, failure.scenario.script.len())
-    }
-
-    /// Generates and checks a run. It needn't be thorough once a failure has been shown.
-    fn check_run(&mut self, number: u32, is_thorough: bool) -> Result<CheckedRun, String>;
-
-    /// Replays a run, after shrinking it if it fails.
-    fn shrink_and_replay(&self, number: u32, scenario: &Scenario, report: &mut dyn FnMut(Report))
-    -> Result<(), String>;
-}
-
-/// Ordered from the easiest to follow to the hardest.
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-pub(super) enum FailureKind {
-    RuntimeError,
-    WrongAnswer,
-    MissingAnswer,
-}
-
-pub(super) struct Failure {
-    pub(super) kind: FailureKind,
-    pub(super) run_number: u32,
-    scenario: Scenario,
-}
-
 /// Reports up to `run_count` runs, and replays one failure: the clearest among the traps, or else the first after them.
-pub(super) fn run(
+pub(super) fn run<'a>(
     run_count: u32,
-    generator: &mut dyn RunSource,
+    generator: &mut impl RunSource<'a>,
     cache: &HandlerCache,
     report: &mut dyn FnMut(Report),
 ) -> Result<(), String> {
@@ -54,7 +21,6 @@ pub(super) fn run(
     // Set once a failure has been shown.
     let mut cost_max = None;
     let mut last_survived = None;
-    let mut coverage = Coverage { longest_outage: Span::ZERO, most_requests: 0 };
 
     for number in 1..=run_count {
         let needs_failure = cost_max.is_none();
@@ -67,9 +33,8 @@ pub(super) fn run(
             (None, None) => Outcome::Survived,
         };
         let marks = Mark::from_script(&scenario);
-        coverage.add(&scenario, &marks);
         report(Report::Run(RunReport { number, outcome: outcome.clone(), marks }));
-        report(Report::Schedule(encode_without_source(&scenario)));
+        generator.report_run(&scenario, report);
 
         let mut is_last = number == run_count || matches!(outcome, Outcome::Undecided(_));
         if needs_failure && let Some(violation) = verdict.broken {
@@ -96,7 +61,7 @@ pub(super) fn run(
     }
 
     if let Some(scenario) = last_survived {
-        report(Report::Coverage(coverage.longest_outage, coverage.most_requests));
+        generator.report_survival(report);
         let (_, sequence) = check_and_record(&scenario)?;
         report(Report::Warnings(sequence.warnings));
         if let Some((field, entry_count)) = sequence.growing_field {
@@ -104,19 +69,4 @@ pub(super) fn run(
         }
     }
     Ok(())
-}
-
-/// The extremes among the runs so far. They show the reader the limits of a passing result.
-struct Coverage {
-    longest_outage: Span,
-    most_requests: u32,
-}
-
-impl Coverage {
-    fn add(&mut self, scenario: &Scenario, marks: &[Mark]) {
-        let request_count = marks.iter().filter(|mark| mark.group.is_none()).count();
-        self.most_requests = self.most_requests.max(request_count as u32);
-        let gaps = scenario.script.windows(2).map(|pair| pair[1].at.since(pair[0].at));
-        self.longest_outage = gaps.fold(self.longest_outage, Span::max);
-    }
 }

@@ -5,6 +5,7 @@
 mod attack_loop;
 mod raft;
 mod replay;
+mod run_source;
 mod runs;
 mod scenarios;
 
@@ -15,13 +16,13 @@ use serde::{Deserialize, Serialize};
 use super::message::{VERSION_MISMATCH, decode_message};
 use super::report::Report;
 use crate::encoding::decode_run;
-use attack_loop::RunSource as _;
 use raft::RaftRuns;
-use replay::{check_and_record, find_violation, replay, shrink_and_replay};
+use replay::{check_and_record, replay};
+use run_source::RunSource;
 use runs::RunGenerator;
-use scenarios::{decode_with_source, with_faults_undone, with_time_to_answer};
+use scenarios::decode_with_source;
 
-pub use runs::Schedules;
+pub use run_source::Schedules;
 pub use scenarios::RUN_LENGTH;
 
 /// The data embedded in a repair's page.
@@ -50,14 +51,38 @@ pub enum Task {
     ReadLink(String),
 }
 
-/// The worker's entry point. `job` holds the arguments of [`run`]; see [`super::encode_message`].
-pub fn run_job(job: &str, report: &mut dyn FnMut(Report)) -> Result<(), String> {
-    let (schedules, source, task): (Schedules, String, Task) = decode_message(job).ok_or(VERSION_MISMATCH)?;
-    run(&schedules, &source, &task, report)
+/// The entry point of a repair's worker. `job` holds the arguments of [`run`]; see [`super::encode_message`].
+pub fn run_repair_job(job: &str, report: &mut dyn FnMut(Report)) -> Result<(), String> {
+    let (schedules, source, task) = decode_job(job)?;
+    run_task::<RunGenerator>(&schedules, &source, &task, &HandlerCache::enable(), report)
+}
+
+/// The same for a Raft stage. The two are separate so that neither page fetches the other's attack.
+pub fn run_raft_job(job: &str, report: &mut dyn FnMut(Report)) -> Result<(), String> {
+    let (schedules, source, task) = decode_job(job)?;
+    run_task::<RaftRuns>(&schedules, &source, &task, &HandlerCache::enable(), report)
+}
+
+fn decode_job(job: &str) -> Result<(Schedules, String, Task), &'static str> {
+    decode_message(job).ok_or(VERSION_MISMATCH)
 }
 
 /// Performs a task. Mistakes in `source` go to `report`; an error means that a run can't be decoded or started.
 pub fn run(schedules: &Schedules, source: &str, task: &Task, report: &mut dyn FnMut(Report)) -> Result<(), String> {
+    let cache = HandlerCache::enable();
+    match schedules.raft_stage {
+        Some(_) => run_task::<RaftRuns>(schedules, source, task, &cache, report),
+        None => run_task::<RunGenerator>(schedules, source, task, &cache, report),
+    }
+}
+
+fn run_task<'a, Runs: RunSource<'a>>(
+    schedules: &Schedules,
+    source: &'a str,
+    task: &Task,
+    cache: &'a HandlerCache,
+    report: &mut dyn FnMut(Report),
+) -> Result<(), String> {
     let runs_source = !matches!(task, Task::ReadLink(_));
     if runs_source && let Err(error) = check_syntax(source) {
         report(Report::SyntaxError { line: error.line, column: error.column, message: error.message });
@@ -65,7 +90,6 @@ pub fn run(schedules: &Schedules, source: &str, task: &Task, report: &mut dyn Fn
     }
 
     let example = decode_with_source(&schedules.example, source)?;
-    let cache = HandlerCache::enable();
     let replays_example = matches!(task, Task::Replay(code) if *code == schedules.example);
     if runs_source && !replays_example {
         let (_, sequence) = check_and_record(&example)?;
@@ -74,39 +98,20 @@ pub fn run(schedules: &Schedules, source: &str, task: &Task, report: &mut dyn Fn
 
     let decode_for_this_repair = |code: &str, source: &str| {
         let scenario = decode_with_source(code, source)?;
-        let is_same_repair = match schedules.raft_stage {
-            Some(_) => scenario.protocol.name() == example.protocol.name(),
-            None => {
-                scenario.protocol == decode_with_source(&schedules.example, source)?.protocol
-                    && scenario.nodes == example.nodes
-                    && scenario.clients == example.clients
-            }
-        };
+        let is_same_repair = Runs::is_same_exercise(&scenario, &decode_with_source(&schedules.example, source)?);
         if is_same_repair { Ok(scenario) } else { Err("the run belongs to another repair".to_owned()) }
     };
-    match (task, schedules.raft_stage) {
-        (Task::Attack(run_count), Some(stage)) => {
-            attack_loop::run(*run_count, &mut RaftRuns::new(stage, source, &cache), &cache, report)
+    match task {
+        Task::Attack(run_count) => {
+            attack_loop::run(*run_count, &mut Runs::new(schedules, source, cache)?, cache, report)
         }
-        (Task::Attack(run_count), None) => {
-            attack_loop::run(*run_count, &mut RunGenerator::new(schedules, source, &cache)?, &cache, report)
+        Task::Open(number, code) => {
+            let mut runs = Runs::new(schedules, source, cache)?;
+            let scenario = runs.reopen(*number, code)?;
+            runs.shrink_and_replay(*number, &scenario, report)
         }
-        (Task::Open(number, _), Some(stage)) => {
-            let runs = RaftRuns::new(stage, source, &cache);
-            runs.shrink_and_replay(*number, &runs.scenario(*number, &|| true), report)
-        }
-        (Task::Open(number, code), None) => {
-            shrink_and_replay(*number, &decode_with_source(code, source)?, &cache, report)
-        }
-        (Task::Replay(code), Some(_)) => replay(&decode_for_this_repair(code, source)?, report),
-        (Task::Replay(code), None) => {
-            let mut scenario = with_time_to_answer(decode_for_this_repair(code, source)?);
-            if find_violation(&scenario)?.is_none() {
-                scenario = with_faults_undone(scenario);
-            }
-            replay(&scenario, report)
-        }
-        (Task::ReadLink(code), _) => {
+        Task::Replay(code) => replay(&Runs::adapt_for_replay(decode_for_this_repair(code, source)?)?, report),
+        Task::ReadLink(code) => {
             decode_for_this_repair(code, "")?;
             let (linked, _) = decode_run(code).map_err(|error| error.to_string())?;
             report(Report::LinkedScript(linked.protocol.script_source().unwrap_or_default().to_owned()));

@@ -1,6 +1,8 @@
 //! The runs of an attack on a reader's own Raft: the traps of its stage and the earlier ones, then random plans, and
 //! some runs with the hunt's faults, in which timers and latencies are left to chance.
 
+use std::collections::BTreeMap;
+
 use check::hunt::{BrokenPromise, ScheduleParams, generate_schedule};
 use model::Op;
 use model::rng::SeededRng;
@@ -10,9 +12,8 @@ use registry::scripts::{HandlerCache, OwnRaftConfig, PROGRESS, Stage};
 use registry::{ProtocolConfig, Scenario};
 use sim::{Action, Initiator, Network, ProcessId, Span, Time};
 
-use super::attack_loop::{Failure, FailureKind, RunSource};
-use super::replay::{CheckedRun, SHRINK_BUDGET, check, find_violation, replay};
-use super::runs::Schedules;
+use super::replay::{CheckedRun, SHRINK_BUDGET, check, find_violation, replay, verdict_of};
+use super::run_source::{Failure, FailureKind, RunSource, Schedules};
 use super::scenarios::encode_without_source;
 use crate::attack::plan::{FaultGroup, Plan as HuntPlan};
 use crate::attack::report::Report;
@@ -42,16 +43,17 @@ pub(super) struct RaftRuns<'a> {
     stage: Stage,
     target: Target<'a>,
     traps: Vec<Trap>,
+    /// The plans of the runs so far, by number.
+    plans: BTreeMap<u32, Plan>,
     cache: &'a HandlerCache,
 }
 
-impl<'a> RaftRuns<'a> {
-    pub(super) fn new(stage: Stage, source: &'a str, cache: &'a HandlerCache) -> Self {
-        Self { stage, target: Target::new(source, stage), traps: plans::traps(stage), cache }
-    }
-
-    pub(super) fn scenario(&self, number: u32, may_search: &dyn Fn() -> bool) -> Scenario {
-        self.plan(number, may_search).map_or_else(|| self.hunt(number), |plan| self.record(&plan, number))
+impl RaftRuns<'_> {
+    fn generate(&mut self, number: u32, may_search: &dyn Fn() -> bool) -> Scenario {
+        let Some(plan) = self.plan(number, may_search) else { return self.hunt(number) };
+        let scenario = self.record(&plan, number);
+        self.plans.insert(number, plan);
+        scenario
     }
 
     /// A generated run tries several random plans while `may_search` allows it, and keeps one that fails or else the first.
@@ -64,11 +66,15 @@ impl<'a> RaftRuns<'a> {
         }
         let plan = |nth| plans::random_plan(self.stage, &self.traps, u64::from(number) * PLANS_PER_RUN + nth);
         let mut candidates = (0..PLANS_PER_RUN).take_while(|_| may_search()).map(plan);
-        Some(candidates.find(|plan| self.target.is_broken_by(plan, number.into())).unwrap_or_else(|| plan(0)))
+        Some(candidates.find(|plan| self.record_violation(plan, number).is_some()).unwrap_or_else(|| plan(0)))
     }
 
     fn record(&self, plan: &Plan, number: u32) -> Scenario {
         registered(&self.target.record(plan, number.into()))
+    }
+
+    fn record_violation(&self, plan: &Plan, number: u32) -> Option<Scenario> {
+        self.target.record_violation(plan, number.into()).as_ref().map(registered)
     }
 
     fn hunt(&self, number: u32) -> Scenario {
@@ -116,24 +122,37 @@ impl<'a> RaftRuns<'a> {
         let has_time = || self.cache.cost() < cost_max;
         let reproduce =
             |candidate: &Scenario| find_violation(candidate).ok()?.filter(|found| found.promise == violation.promise);
-        // The search may have been skipped for this run, and could now find another plan.
-        let mut plans = [false, true].into_iter().filter_map(|searches| self.plan(number, &|| searches));
-        let Some(plan) = plans.find(|plan| self.record(plan, number) == *scenario) else {
+        let Some(plan) = self.plans.get(&number) else {
             let check = |candidate: &Scenario| has_time().then(|| reproduce(candidate))?;
             return shrink_and_report(&check, scenario, violation.clone(), report).0;
         };
         // A failure that the plan brings about isn't traded for one that depends on the script's timeouts.
-        let is_planned = self.target.is_broken_by(&plan, number.into());
-        let shrunk = plan.shrink(&|candidate| {
-            has_time()
-                && (!is_planned || self.target.is_broken_by(candidate, number.into()))
-                && reproduce(&self.record(candidate, number)).is_some()
-        });
+        let is_planned = self.record_violation(plan, number).is_some();
+        let record = |plan: &Plan| {
+            if is_planned { self.record_violation(plan, number) } else { Some(self.record(plan, number)) }
+        };
+        let shrunk =
+            plan.shrink(&|candidate| has_time() && record(candidate).is_some_and(|run| reproduce(&run).is_some()));
         self.record(&shrunk, number)
     }
 }
 
-impl RunSource for RaftRuns<'_> {
+impl<'a> RunSource<'a> for RaftRuns<'a> {
+    fn new(schedules: &Schedules, source: &'a str, cache: &'a HandlerCache) -> Result<Self, String> {
+        let stage = schedules.raft_stage.ok_or("it is no Raft stage")?;
+        Ok(Self {
+            stage,
+            target: Target::new(source, stage),
+            traps: plans::traps(stage),
+            plans: BTreeMap::new(),
+            cache,
+        })
+    }
+
+    fn is_same_exercise(run: &Scenario, example: &Scenario) -> bool {
+        run.protocol.name() == example.protocol.name()
+    }
+
     fn trap_count(&self) -> u32 {
         self.traps.len() as u32
     }
@@ -144,7 +163,12 @@ impl RunSource for RaftRuns<'_> {
     }
 
     fn check_run(&mut self, number: u32, is_thorough: bool) -> Result<CheckedRun, String> {
-        check(self.scenario(number, &|| is_thorough && self.cache.cost() < BUDGET_PER_RUN * u64::from(number)))
+        let cache = self.cache;
+        check(self.generate(number, &|| is_thorough && cache.cost() < BUDGET_PER_RUN * u64::from(number)))
+    }
+
+    fn reopen(&mut self, number: u32, _code: &str) -> Result<Scenario, String> {
+        Ok(self.generate(number, &|| true))
     }
 
     fn shrink_and_replay(
@@ -153,7 +177,7 @@ impl RunSource for RaftRuns<'_> {
         scenario: &Scenario,
         report: &mut dyn FnMut(Report),
     ) -> Result<(), String> {
-        let verdict = check(scenario.clone())?.verdict;
+        let verdict = verdict_of(scenario)?;
         let Some(violation) = verdict.broken else {
             return replay(&Scenario { until: verdict.simulated_until, ..scenario.clone() }, report);
         };

@@ -7,7 +7,7 @@ use registry::{ProtocolConfig, Scenario};
 use sim::Time;
 
 use super::scenarios::with_time_to_answer;
-use crate::attack::report::Report;
+use crate::attack::report::{Report, Violation};
 use crate::attack::shrink::{describe_counterexample, shrink_and_report};
 use crate::encoding::encode_run;
 
@@ -24,10 +24,11 @@ pub(super) fn replay(scenario: &Scenario, report: &mut dyn FnMut(Report)) -> Res
     report(Report::Warnings(core::mem::take(&mut sequence.warnings)));
     let last_step_at = sequence.steps.last().map_or(Time::ZERO, |step| step.at);
     let code = encode_run(scenario, last_step_at);
-    let describe = |BrokenPromise { promise, description, .. }| {
-        if is_raft(scenario) && promise != NO_ERRORS { format!("{promise}: {description}") } else { description }
-    };
-    report(Report::Replayed { code, sequence, violation: violation.map(describe) });
+    let violation = violation.map(|BrokenPromise { promise, description, .. }| Violation {
+        property: (is_raft(scenario) && promise != NO_ERRORS).then_some(promise),
+        description,
+    });
+    report(Report::Replayed { code, sequence, violation });
     Ok(())
 }
 
@@ -53,14 +54,14 @@ pub(super) fn shrink_and_replay(
 
 /// Returns the run's violation, if any, and its steps up to that point.
 pub(super) fn check_and_record(scenario: &Scenario) -> Result<(Option<BrokenPromise>, Sequence), String> {
-    let RunVerdict { broken: violation, simulated_until, .. } = check(scenario.clone())?.verdict;
+    let RunVerdict { broken: violation, simulated_until, .. } = verdict_of(scenario)?;
     let mut run = scenario.start().map_err(|error| error.to_string())?;
     run.seek(violation.as_ref().map_or(simulated_until, |violation| violation.at));
     Ok((violation, run.sequence().unwrap_or_default()))
 }
 
 pub(super) fn find_violation(scenario: &Scenario) -> Result<Option<BrokenPromise>, String> {
-    Ok(check(scenario.clone())?.verdict.broken)
+    Ok(verdict_of(scenario)?.broken)
 }
 
 const fn is_raft(scenario: &Scenario) -> bool {
@@ -68,16 +69,19 @@ const fn is_raft(scenario: &Scenario) -> bool {
 }
 
 /// Checks a run to its end. A Raft never goes idle, so its run ends once it has recovered.
+pub(super) fn verdict_of(scenario: &Scenario) -> Result<RunVerdict, String> {
+    run_checker(scenario, is_raft(scenario))
+}
+
 pub(super) fn check(scenario: Scenario) -> Result<CheckedRun, String> {
-    check_with(&RunChecker { stops_when_answered: is_raft(&scenario), ..RunChecker::default() }, scenario)
+    Ok(CheckedRun { verdict: verdict_of(&scenario)?, scenario })
 }
 
 /// After the last answer, a run can show nothing but an error in a late timer. The traps and outages look for those.
 pub(super) fn check_until_answered(scenario: Scenario) -> Result<CheckedRun, String> {
-    check_with(&RunChecker { stops_when_answered: true, ..RunChecker::default() }, scenario)
+    Ok(CheckedRun { verdict: run_checker(&scenario, true)?, scenario })
 }
 
-fn check_with(checker: &RunChecker, scenario: Scenario) -> Result<CheckedRun, String> {
-    let verdict = checker.check(&scenario).map_err(|error| error.to_string())?;
-    Ok(CheckedRun { scenario, verdict })
+fn run_checker(scenario: &Scenario, stops_when_answered: bool) -> Result<RunVerdict, String> {
+    RunChecker { stops_when_answered, ..RunChecker::default() }.check(scenario).map_err(|error| error.to_string())
 }

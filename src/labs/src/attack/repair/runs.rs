@@ -5,14 +5,14 @@ use check::hunt::{HuntOptions, with_random_faults};
 use model::scenario::Scheduled;
 use registry::Scenario;
 use registry::scripts::schedules::{Faults, Outage, Target};
-use registry::scripts::{HandlerCache, NO_ERRORS, Stage};
-use serde::{Deserialize, Serialize};
+use registry::scripts::{HandlerCache, NO_ERRORS};
+use sim::Span;
 
-use super::attack_loop::RunSource;
-use super::replay::{CheckedRun, check, check_until_answered, shrink_and_replay};
-use super::scenarios::{decode_with_source, with_time_to_answer};
+use super::replay::{CheckedRun, check, check_until_answered, find_violation, shrink_and_replay};
+use super::run_source::{RunSource, Schedules};
+use super::scenarios::{decode_with_source, encode_without_source, with_faults_undone, with_time_to_answer};
 use crate::attack::plan::{FaultGroup, Plan};
-use crate::attack::report::Report;
+use crate::attack::report::{Mark, Report};
 
 /// Outages are slow to run and long to read, so other runs come first.
 const FIRST_OUTAGE_RUN: u32 = 60;
@@ -31,19 +31,6 @@ const SEARCH_BUDGET: u64 = 12_000;
 /// Nodes beyond this number don't add to a search's budget.
 const SEARCH_BUDGET_NODES_MAX: usize = 3;
 
-/// A repair's runs, as run codes. They contain no source, because each job supplies that.
-#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Schedules {
-    /// A run without faults, which shows what the script does.
-    pub example: String,
-    /// Runs that expose the planted bug or a tempting wrong fix.
-    pub traps: Vec<String>,
-    /// The faults to inject in generated runs.
-    pub faults: Vec<FaultGroup>,
-    /// Set if the script is a Raft. Its stage then determines the traps and the faults.
-    pub raft_stage: Option<Stage>,
-}
-
 pub(super) struct RunGenerator<'a> {
     /// The example without its actions.
     base: Scenario,
@@ -52,28 +39,12 @@ pub(super) struct RunGenerator<'a> {
     target: Target,
     can_search: bool,
     outages: Vec<Outage>,
+    source: &'a str,
     cache: &'a HandlerCache,
+    coverage: Coverage,
 }
 
-impl<'a> RunGenerator<'a> {
-    pub(super) fn new(schedules: &Schedules, source: &str, cache: &'a HandlerCache) -> Result<Self, String> {
-        let base = Scenario { script: Vec::new(), ..decode_with_source(&schedules.example, source)? };
-        let injects = |group| schedules.faults.contains(&group);
-        let delays = injects(FaultGroup::Messages);
-        let faults =
-            Faults { crashes: injects(FaultGroup::Crashes), losses: delays || injects(FaultGroup::Cuts), delays };
-        let target = Target::new(&base, base.protocol.script_config().ok_or("its nodes run no script")?, faults);
-        Ok(Self {
-            traps: schedules.traps.iter().map(|code| decode_with_source(code, source)).collect::<Result<_, _>>()?,
-            options: Plan { faults: schedules.faults.clone(), ..Plan::default() }.hunt_options(&base),
-            base,
-            outages: target.outages(),
-            target,
-            can_search: faults.losses,
-            cache,
-        })
-    }
-
+impl RunGenerator<'_> {
     /// Doubles the outage until the script fails or gets slow. A script's limits are meant for runs of ordinary size,
     /// so exceeding one in a longer run doesn't count as a failure.
     fn check_outage(&self, number: u32, outage: Outage) -> Result<CheckedRun, String> {
@@ -116,7 +87,36 @@ impl<'a> RunGenerator<'a> {
     }
 }
 
-impl RunSource for RunGenerator<'_> {
+impl<'a> RunSource<'a> for RunGenerator<'a> {
+    fn new(schedules: &Schedules, source: &'a str, cache: &'a HandlerCache) -> Result<Self, String> {
+        let base = Scenario { script: Vec::new(), ..decode_with_source(&schedules.example, source)? };
+        let injects = |group| schedules.faults.contains(&group);
+        let delays = injects(FaultGroup::Messages);
+        let faults =
+            Faults { crashes: injects(FaultGroup::Crashes), losses: delays || injects(FaultGroup::Cuts), delays };
+        let target = Target::new(&base, base.protocol.script_config().ok_or("its nodes run no script")?, faults);
+        Ok(Self {
+            traps: schedules.traps.iter().map(|code| decode_with_source(code, source)).collect::<Result<_, _>>()?,
+            options: Plan { faults: schedules.faults.clone(), ..Plan::default() }.hunt_options(&base),
+            base,
+            outages: target.outages(),
+            target,
+            can_search: faults.losses,
+            source,
+            cache,
+            coverage: Coverage::default(),
+        })
+    }
+
+    fn is_same_exercise(run: &Scenario, example: &Scenario) -> bool {
+        run.protocol == example.protocol && run.nodes == example.nodes && run.clients == example.clients
+    }
+
+    fn adapt_for_replay(run: Scenario) -> Result<Scenario, String> {
+        let run = with_time_to_answer(run);
+        Ok(if find_violation(&run)?.is_some() { run } else { with_faults_undone(run) })
+    }
+
     fn trap_count(&self) -> u32 {
         self.traps.len() as u32
     }
@@ -138,6 +138,10 @@ impl RunSource for RunGenerator<'_> {
         }
     }
 
+    fn reopen(&mut self, _number: u32, code: &str) -> Result<Scenario, String> {
+        decode_with_source(code, self.source)
+    }
+
     fn shrink_and_replay(
         &self,
         number: u32,
@@ -145,5 +149,30 @@ impl RunSource for RunGenerator<'_> {
         report: &mut dyn FnMut(Report),
     ) -> Result<(), String> {
         shrink_and_replay(number, scenario, self.cache, report)
+    }
+
+    fn report_run(&mut self, scenario: &Scenario, report: &mut dyn FnMut(Report)) {
+        self.coverage.add(scenario);
+        report(Report::Schedule(encode_without_source(scenario)));
+    }
+
+    fn report_survival(&self, report: &mut dyn FnMut(Report)) {
+        report(Report::Coverage(self.coverage.longest_outage, self.coverage.most_requests));
+    }
+}
+
+/// The extremes among the runs so far. They show the reader the limits of a passing result.
+#[derive(Default)]
+struct Coverage {
+    longest_outage: Span,
+    most_requests: u32,
+}
+
+impl Coverage {
+    fn add(&mut self, scenario: &Scenario) {
+        let request_count = Mark::from_script(scenario).iter().filter(|mark| mark.group.is_none()).count();
+        self.most_requests = self.most_requests.max(request_count as u32);
+        let gaps = scenario.script.windows(2).map(|pair| pair[1].at.since(pair[0].at));
+        self.longest_outage = gaps.fold(self.longest_outage, Span::max);
     }
 }

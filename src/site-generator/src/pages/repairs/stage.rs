@@ -18,7 +18,7 @@ const SCRIPT_KEY: &str = "own-raft";
 pub(super) fn render(context: &Context, repair: &Repair, stage: Stage) -> String {
     let page_meta = PageMeta {
         has_labs: true,
-        chunks: ["raft_stage", "repair_worker", "ownraft"].into(),
+        chunks: ["raft_stage", "raft_worker", "ownraft"].into(),
         body_class: Some("repair-page"),
         ..PageMeta::new(context, &format!("{}: {}", Group::Raft.name(), repair.title), &repair.task)
     };

@@ -33,7 +33,8 @@ pub(super) fn Story(
     #[prop(optional)] children: Option<Children>,
 ) -> impl IntoView {
     let (silence, is_error) = (replay.missing_answer_text(), replay.sequence.script_error.is_some());
-    let Replay { encoded_run, origin, sequence, violation, .. } = replay;
+    let violation = replay.violation_text();
+    let Replay { encoded_run, origin, sequence, .. } = replay;
     let title = match (&violation, origin) {
         (Some(_), _) => "What went wrong",
         (None, Origin::SameFaults) => "This run passes now",
@@ -72,7 +73,7 @@ pub(super) fn Story(
             {move || link.get().map(|link| view! { <input readonly aria-label="The link, to copy" value=link/> })}
             <button class="btn is-quiet" type="button" on:click=copy_link>"Copy link"</button>
         </header>
-        {violation.filter(|_| sequence.story.len() > SHORT_STORY_STEPS_MAX).map(|violation| view! { <p class="repair-outcome">{inline_code_view(&(violation + "."))}</p> })}
+        {violation.filter(|_| sequence.story.len() > SHORT_STORY_STEPS_MAX).map(|violation| view! { <p class="repair-outcome">{inline_code_view(&violation)}</p> })}
         {children.map(|children| children())}
         <div class="repair-story-text">
             <ol class="story">

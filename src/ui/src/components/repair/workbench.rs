@@ -1,7 +1,7 @@
 //! The state of a repair's page, and its jobs for the worker.
 
 use labs::attack::repair::{Exercise, Task, add_warnings};
-use labs::attack::{Outcome, Report, decode_message, encode_message};
+use labs::attack::{Outcome, Report, Violation, decode_message, encode_message};
 use leptos::prelude::*;
 use model::view::sequence::{Sequence, StateChange, Step, Warning};
 use registry::scripts::{NO_ERRORS, PROGRESS};
@@ -50,7 +50,7 @@ pub(super) struct Replay {
     pub(super) task: Task,
     pub(super) sequence: Sequence,
     /// What went wrong in it, if anything did.
-    pub(super) violation: Option<String>,
+    pub(super) violation: Option<Violation>,
 }
 
 /// The playhead: a step, and perhaps one of the lines that its handler ran.
@@ -68,7 +68,8 @@ impl Cursor {
 impl Replay {
     /// Whether a Raft's only failure is that it gets nowhere in the example, as with any script that isn't finished.
     pub(super) fn is_unfinished_example(&self) -> bool {
-        self.origin == Origin::Example && self.violation.as_ref().is_some_and(|text| text.starts_with(PROGRESS))
+        self.origin == Origin::Example
+            && self.violation.as_ref().is_some_and(|it| it.property.as_deref() == Some(PROGRESS))
     }
 
     pub(super) fn step_at(&self, cursor: Cursor) -> Option<&Step> {
@@ -77,8 +78,13 @@ impl Replay {
 
     /// Returns what went wrong, if that is a missing answer, which has no step of its own.
     pub(super) fn missing_answer_text(&self) -> Option<String> {
-        let violation = self.violation.as_ref().filter(|_| self.sequence.steps.iter().all(|step| !step.is_violation));
-        violation.map(|violation| format!("{violation}."))
+        self.violation_text().filter(|_| self.sequence.steps.iter().all(|step| !step.is_violation))
+    }
+
+    pub(super) fn violation_text(&self) -> Option<String> {
+        let Violation { property, description } = self.violation.as_ref()?;
+        let prefix = property.as_ref().map(|property| format!("This breaks “{property}”: "));
+        Some(format!("{}{description}.", prefix.unwrap_or_default()))
     }
 
     pub(super) fn state_change_at(&self, cursor: Cursor) -> Option<&StateChange> {
@@ -155,7 +161,8 @@ impl Workbench {
             job: StoredValue::default(),
             worker: StoredValue::new_local(None),
         };
-        let chunks = format!("repair_worker {protocol} {protocol}_queries");
+        let worker_chunk = if bench.is_stage { "raft_worker" } else { "repair_worker" };
+        let chunks = format!("{worker_chunk} {protocol} {protocol}_queries");
         bench
             .worker
             .set_value(Some(AttackWorker::new(chunks, move |report| untrack(|| bench.on_worker_report(report)))));

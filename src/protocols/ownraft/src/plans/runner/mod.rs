@@ -76,9 +76,10 @@ impl<'a> Target<'a> {
         self.follow(plan, seed).finish(plan.stage)
     }
 
-    /// Whether a plan violates an invariant. This is quicker than checking its whole run.
-    pub fn is_broken_by(&self, plan: &Plan, seed: u64) -> bool {
-        self.follow(plan, seed).network.world().monitor().has_found_violation()
+    /// Like [`Self::record`], but only if the plan violates an invariant. This is quicker than checking its whole run.
+    pub fn record_violation(&self, plan: &Plan, seed: u64) -> Option<Scenario<OwnRaftConfig>> {
+        let runner = self.follow(plan, seed);
+        runner.network.world().monitor().has_found_violation().then(|| runner.finish(plan.stage))
     }
 
     fn follow(&self, plan: &Plan, seed: u64) -> Runner {

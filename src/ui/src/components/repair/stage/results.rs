@@ -32,10 +32,7 @@ pub(super) fn ResultPanel(bench: Workbench) -> impl IntoView {
     }
 }
 
-fn story_view(bench: Workbench, mut replay: Replay) -> AnyView {
-    if let Some(violation) = replay.violation.as_mut().filter(|_| replay.sequence.script_error.is_none()) {
-        *violation = format!("This breaks “{}", violation.replacen(": ", "”: ", 1));
-    }
+fn story_view(bench: Workbench, replay: Replay) -> AnyView {
     let note = match decode_run(&replay.encoded_run).map(|(scenario, _)| scenario.protocol) {
         _ if replay.origin == Origin::SameFaults && replay.violation.is_none() => {
             "Only a failure is shrunk, so it may have more steps now."
@@ -51,8 +48,7 @@ fn story_view(bench: Workbench, mut replay: Replay) -> AnyView {
 
 /// Says what the script doesn't do yet, without calling that a failure.
 fn unfinished_view(bench: Workbench, mut replay: Replay) -> AnyView {
-    let violation = replay.violation.take().unwrap_or_default();
-    let lack = capitalize(violation.split_once(": ").unwrap_or_default().1);
+    let lack = replay.violation.take().map(|it| capitalize(&it.description)).unwrap_or_default();
     let steps = &replay.sequence.steps;
     replay.sequence.story.retain(|(step, _)| !steps[*step as usize].is_violation);
     let note = format!("The script runs, but doesn’t do this stage’s task yet. {lack}.");
