@@ -7,7 +7,7 @@ use gloo_timers::callback::Timeout;
 use reactive_graph::prelude::*;
 use sim::{Action, ProcessId};
 use wasm_bindgen::JsCast;
-use web_sys::{Event, MouseEvent, PointerEvent};
+use web_sys::{Element, Event, MouseEvent, PointerEvent};
 
 use super::drags::{client_position, has_moved_sideways, is_touch_event};
 use super::{blade, command, drags};
@@ -26,6 +26,8 @@ use crate::stage::stroke::Stroke;
 const LONG_PRESS_MS: u32 = 500;
 /// The distance in px that a mouse must move to start a stroke.
 const MOUSE_DRAG_THRESHOLD: f32 = 6.0;
+/// The radius in px of the visible part of a message.
+const MESSAGE_RADIUS: f64 = 7.0;
 
 /// The drag in progress.
 enum Drag {
@@ -60,7 +62,7 @@ pub(super) fn listen(handle: &LabHandle) -> Vec<Listener> {
     let handlers: [(&'static str, Handle); 7] = [
         ("click", on_click),
         ("dblclick", |handle, _, e| {
-            if let Some(id) = closest_process(e, "[data-node]") {
+            if let Some(id) = closest_process(e, "[data-node]").or_else(|| server_under_message(e)) {
                 menu::close_short(handle);
                 handle.state.crash_or_restart(id);
             }
@@ -105,8 +107,22 @@ pub fn stage_position(handle: &LabHandle, e: &MouseEvent) -> Option<Point> {
 /// Returns the item under the pointer, or `Selection::Nothing` for the background.
 fn target_at(handle: &LabHandle, e: &MouseEvent) -> Selection {
     message_at_position(handle, e)
+        .or_else(|| server_under_message(e).map(Selection::Process))
         .or_else(|| menu::target_of_element(&closest(e, menu::MENU_TARGETS_SELECTOR)?))
         .unwrap_or_default()
+}
+
+/// Returns the server that was pressed through the invisible margin of a message's target.
+fn server_under_message(e: &Event) -> Option<ProcessId> {
+    let target = closest(e, ".msg > .hit")?.get_bounding_client_rect();
+    let (x, y) = client_position(e.dyn_ref::<MouseEvent>()?);
+    let is_central = |offset: f64, length: f64| (offset - length / 2.0).abs() <= MESSAGE_RADIUS;
+    if is_central(x - target.left(), target.width()) && is_central(y - target.top(), target.height()) {
+        return None;
+    }
+    let stack = document().elements_from_point(x as f32, y as f32);
+    let server = stack.iter().find_map(|it| it.unchecked_into::<Element>().closest("[data-node]").ok()?)?;
+    process_id_attribute(&server, "data-process")
 }
 
 /// Returns the message under the pointer in a crowded scene, where messages share elements.
@@ -121,6 +137,9 @@ fn on_click(handle: &LabHandle, hand: &Rc<PointerState>, e: &Event) {
     let pressed = e.dyn_ref::<MouseEvent>().is_some_and(|e| e.detail() > 0);
     if hand.ignores_next_click.replace(false) && (on_stage || pressed) {
         return;
+    }
+    if let Some(id) = server_under_message(e) {
+        return menu::toggle_short(handle, Selection::Process(id));
     }
     // A tap on a message selects it, even though the link below it is the larger target.
     let mouse = e.dyn_ref::<MouseEvent>().filter(|_| on_stage);
