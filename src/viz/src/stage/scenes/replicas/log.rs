@@ -188,14 +188,14 @@ impl ReplicaScene {
         let is_committed = entry.index <= replica.committed_anywhere;
         let is_doomed = replica.acked_indexes_that_leader_lacks.contains(&entry.index);
         let is_known = is_settled || self.is_introductory && is_committed || is_known_committed(node, replica, entry);
-        let (word, number) = (self.snapshot.view.epoch_word, entry.epoch.to_string());
-        let (long, short) = ([word, " ", &number].concat(), [word.get(..1).unwrap_or_default(), &number].concat());
+        let [long, short] = self.epoch_labels(entry);
         // The epoch of its last entry decides whom a server votes for.
-        let epoch: &[&str] = if self.is_introductory || is_settled && entry.index < node.log.last_index {
-            &[]
-        } else {
-            &[&long, &short]
-        };
+        let epoch: &[&str] =
+            if self.is_introductory || entry.label.is_empty() || is_settled && entry.index < node.log.last_index {
+                &[]
+            } else {
+                &[&long, &short]
+            };
         let is_large = band.height >= LARGE_CELL_HEIGHT && self.large_label_width + 2.0 <= text_room(column.width);
         let style = match (is_settled, is_large) {
             (true, true) => TextStyle::PLAIN.larger(3),
@@ -208,9 +208,24 @@ impl ReplicaScene {
                 (band.rect(canvas, column.left, column.left + column.width))
                 @if !is_known && !is_committed && !self.is_introductory && band.height >= TWO_LINE_CELL_HEIGHT_MIN { (band.draw_uncommitted_tint(column.left, column.left + column.width)) }
                 @if is_committed && !is_known { (band.draw_unheard_commit_corner(column.left)) }
-                (band.draw_cell_text(canvas, (column.left, column.left + column.width), style, &short_label(&entry.label), epoch))
+                (band.draw_cell_text(canvas, (column.left, column.left + column.width), style, &self.entry_label(entry), epoch))
             }
         }
+    }
+
+    /// Returns an entry's epoch as `term 2` and as `t2`.
+    fn epoch_labels(&self, entry: &LogCell) -> [String; 2] {
+        let (word, number) = (self.snapshot.view.epoch_word, entry.epoch.to_string());
+        [[word, " ", &number].concat(), [word.get(..1).unwrap_or_default(), &number].concat()]
+    }
+
+    /// An entry without a value is labelled with its epoch, which only its colour would show otherwise.
+    fn entry_label(&self, entry: &LogCell) -> String {
+        if !entry.label.is_empty() {
+            return short_label(&entry.label);
+        }
+        let [_, short] = self.epoch_labels(entry);
+        short
     }
 
     /// Draws a server's removed entries at their old indexes, with the reason beside them.
@@ -243,7 +258,7 @@ impl ReplicaScene {
                 g.removed.is-tinted.(epoch_class(one.entry.epoch)).is-harm[is_harmful_removal(one)] data-removed=(one.entry.index) {
                     (band.rect(canvas, left, right))
                     @if is_full(one.entry.index) {
-                        (band.draw_text(canvas, (left, right), TextStyle::PLAIN, &[&short_label(&one.entry.label)]))
+                        (band.draw_text(canvas, (left, right), TextStyle::PLAIN, &[&self.entry_label(&one.entry)]))
                     }
                 }
             }

@@ -286,6 +286,8 @@ impl ReplicaScene {
         if is_old && self.is_introductory {
             return LogAnnotation::default();
         }
+        let is_acking =
+            |id| view.messages.iter().any(|one| (one.from, one.to) == (id, node.id) && one.shape == MessageShape::Ack);
         let remark = if is_committed && is_old && self.has_committed_as_leader(node) {
             LogAnnotation::fault(&[
                 &["old term, on ", &copies, ": wrongly committed"],
@@ -300,9 +302,6 @@ impl ReplicaScene {
             // A majority would not commit it either.
             LogAnnotation::plain(&[&[&entry, ", of an old term, is on ", &copies], &["on ", &copies]])
         } else if view.elects_by_vote && progress.copies.len() < needed {
-            let is_acking = |id| {
-                view.messages.iter().any(|one| (one.from, one.to) == (id, node.id) && one.shape == MessageShape::Ack)
-            };
             if let Some(id) =
                 progress.servers.iter().find(|id| is_acking(*id) && self.has_lost_entry(*id, progress.index))
             {
@@ -331,6 +330,8 @@ impl ReplicaScene {
         {
             let last = &*last.name;
             LogAnnotation::plain(&[&[&entry, " waits: not on ", last, " yet"], &["not on ", last, " yet"]])
+        } else if view.elects_by_vote && !progress.servers.iter().any(is_acking) {
+            LogAnnotation::plain(&[&[&entry, " is on ", &copies, ", not committed"], &["not committed"]])
         } else {
             LogAnnotation::plain(&[
                 &[&entry, " is on ", &copies, ", awaits acks"],
