@@ -184,11 +184,11 @@ fn goal_progress_text(state: &LabState, finding: &Finding) -> String {
     let has_ended = !state.missed_goal_texts().is_empty();
     let found = match finding.progress {
         Some(Meter { current, target, unit: Unit::Micros }) if target < 1_000_000 => {
-            format!("{} of {} ms", current / 1_000, target / 1_000)
+            format!("{} of {}\u{a0}ms", current / 1_000, target / 1_000)
         }
         Some(Meter { current, target, unit: Unit::Micros }) => {
             let tenths = |us: u64| format!("{}.{}", us / 1_000_000, us / 100_000 % 10);
-            format!("{} of {} s", tenths(current), tenths(target))
+            format!("{} of {}\u{a0}s", tenths(current), tenths(target))
         }
         // Any success at all reaches this goal, so there is nothing to count.
         Some(Meter { target: 1, unit: Unit::Percent, .. }) => return String::new(),

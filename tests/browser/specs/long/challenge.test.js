@@ -170,7 +170,7 @@ describe('the challenge “Two leaders for five seconds”', () => {
       await goTo(plate, 2_000, hand);
       await press(plate, plate.button('write'));
       assert.deepEqual(await goals(plate), ['', '', 'is-kept']);
-      assert.match(await section(plate).locator('.goals output').first().innerText(), /^So far: 0\.\d of 5\.0 s$/);
+      assert.match(await section(plate).locator('.goals output').first().innerText(), /^So far: 0\.\d of 5\.0\ss$/);
       await goTo(plate, 7_000, hand);
       await until('the goals', () => goals(plate), (all) => all.join() === 'is-reached,is-reached,is-kept');
       assert.match(await words(plate, 'verdict'), /Challenge passed/);
