@@ -82,9 +82,13 @@ pub(crate) fn keep_stage_drawn(figure: &HtmlElement, state: &Rc<LabState>, wake:
             Some(there) if there.has_same_layout(&picture) => there.patch_to_picture(state, picture),
             _ => *stage = StageElements::adopt_markup(state, place, picture),
         }
+        // The effect below may have run first, with the previous picture.
+        if let Some(stage) = stage.as_mut().filter(|_| !state.is_playback_update.get()) {
+            stage.update_aria_labels();
+        }
         wake();
     });
-    // ARIA labels can wait for the scheduler.
+    // During playback, ARIA labels can wait for the scheduler.
     let held = SendWrapper::new((Rc::new(RenderTask::default()), Rc::clone(state)));
     let named = ImmediateEffect::new(move || {
         let (turn, state) = &*held;
@@ -192,7 +196,7 @@ impl StageElements {
     /// Updates the ARIA labels of the stage and its servers.
     fn update_aria_labels(&mut self) {
         let view = &self.picture.snapshot.view;
-        let _ = self.svg.set_attribute("aria-label", &words::stage_accessible_name(view));
+        let _ = self.svg.set_attribute("aria-label", &self.picture.accessible_name());
         for ((hand, node), i) in self.timers.iter_mut().zip(&view.nodes).zip(0..) {
             if hand.log != last_and_commit_index(node)
                 && let Some((_, el)) = self.layers[NODES_LAYER].item_at(i)

@@ -50,7 +50,7 @@ pub fn stage_svg_and_description(lab: &Lab, run: &mut Run) -> (String, String) {
     let work = queues::draw_overlay(&requests, &view, Viewport::WIDE, "is-still");
     (
         stage::draw_static_stage(&view, !requests.is_empty(), Viewport::WIDE).into_string() + &work.into_string(),
-        words::stage_accessible_name(&view),
+        words::stage_accessible_name(&view, view.nodes.iter().filter(|node| !node.hidden).count()),
     )
 }
 

@@ -65,17 +65,11 @@ fn member_names(names: &[String], ids: &[ProcessId]) -> String {
 }
 
 /// Returns the stage's accessible name: node count, time and leaders.
-pub(crate) fn stage_accessible_name(view: &View) -> String {
-    [
-        &pluralize(visible_servers(view).len() as u64, "node", "nodes"),
-        " at ",
-        &view.moment(view.at),
-        ". ",
-        &leaders_text(view),
-    ]
-    .concat()
-    .trim_end()
-    .to_owned()
+pub(crate) fn stage_accessible_name(view: &View, drawn_servers: usize) -> String {
+    [&pluralize(drawn_servers as u64, "node", "nodes"), " at ", &view.moment(view.at), ". ", &leaders_text(view)]
+        .concat()
+        .trim_end()
+        .to_owned()
 }
 
 fn leading_nodes(view: &View) -> impl Iterator<Item = &NodeView> {

@@ -176,6 +176,10 @@ impl Picture {
             .filter(|node| !node.hidden && self.process_area(node.id) != Some(ProcessArea::default()))
     }
 
+    pub(crate) fn accessible_name(&self) -> String {
+        words::stage_accessible_name(&self.snapshot.view, self.visible_servers().count())
+    }
+
     /// Returns the clients that the illustration doesn't omit.
     fn visible_clients(&self) -> impl Iterator<Item = &ClientView> {
         self.snapshot.view.clients.iter().filter(|client| self.process_area(client.id) != Some(ProcessArea::default()))
@@ -222,7 +226,7 @@ impl Picture {
             svg.stage-svg.(which).is-rows[self.replicas.is_some()].is-illustrated[self.illustration.is_some()].has-streams[self.scene.arrangement.as_ref().is_some_and(|it| it.has_streams)].is-narrow[frame.is_narrow()].can-cut[self.can_cut]
                 .has-quiet-links[self.scene.arrangement.as_ref().is_some_and(|it| it.has_quiet_links)]
                 .is-ring[self.scene.has_ring()].is-crowd[self.scene.is_crowd()].has-people[!self.named_clients.names.is_empty()] translate="no" viewBox={ "0 0 " (Coord(width)) " " (Coord(height)) } width=(Coord(width)) height=(Coord(height))
-                role="group" aria-label=(words::stage_accessible_name(view)) {
+                role="group" aria-label=(self.accessible_name()) {
                 @for (i, l) in LAYERS.iter().enumerate() {
                     g.(l.name) aria-hidden=[(!is_told(i)).then_some("true")] { @for item in &drawn.layers[i] { (item.markup) } }
                     @if i == below_messages {
