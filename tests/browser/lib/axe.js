@@ -7,7 +7,7 @@ const source = readFileSync(createRequire(import.meta.url).resolve('axe-core/axe
 
 const tags = ['wcag2a', 'wcag2aa', 'wcag21a', 'wcag21aa', 'wcag22aa', 'best-practice'];
 
-const sticky = '.bar, .beside > .place, .closer-head';
+const sticky = '.bar, .beside > .place, .closer-head, .desk-next';
 
 /**
  * What axe finds wrong with the page as it stands, or with a part of it: one line for each rule, with the first elements
@@ -15,7 +15,7 @@ const sticky = '.bar, .beside > .place, .closer-head';
  */
 export async function findings(page, part = 'html') {
   await page.evaluate(source);
-  // The bar, the labs and their details' tabs stay in sight while the rest scrolls: what happens to lie half under them now is no fault of the page.
+  // These parts stay in sight while the rest scrolls: what happens to lie half under them now is no fault of the page.
   await page.evaluate((selector) => { for (const one of document.querySelectorAll(selector)) one.style.setProperty('position', 'relative'); }, sticky);
   const { violations } = await page.evaluate(([selector, values]) => window.axe.run(selector, {
     runOnly: { type: 'tag', values },

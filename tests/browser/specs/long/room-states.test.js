@@ -2,7 +2,7 @@
 
 import assert from 'node:assert/strict';
 import { after, before, describe, test } from 'node:test';
-import { findings } from '../../lib/axe.js';
+import { findings, restoreSticky } from '../../lib/axe.js';
 import { launch, narrow, phone, until, wide } from '../../lib/browser.js';
 import { mount } from '../../lib/plate.js';
 import { button, counted, join, line, momentOf, present, project, says, serveRoom, showsMoment } from '../../lib/room.js';
@@ -34,7 +34,7 @@ const hands = [
 async function isSound(state, ...windows) {
   for (const page of windows) {
     assert.deepEqual(await findings(page), [], state);
-    await page.evaluate(() => { for (const one of document.querySelectorAll('.bar, .beside > .place')) one.style.removeProperty('position'); });
+    await restoreSticky(page);
     assert.equal(await page.evaluate(() => document.documentElement.scrollWidth - document.documentElement.clientWidth), 0, state);
   }
 }
