@@ -183,6 +183,8 @@ fn change_leaders() -> Vec<Trap> {
         trap("Figure 8, with more entries than fit in one message", 3, &[
             side(&[A, B]), Elect(A), Deposit(A), Settle, Wait,
             Crash(A), Heal, Elect(C),
+            // Repairing C's log one entry at a time could take longer than the time to recover.
+            Elect(B),
         ])
         .given(&[&[1; LONG], &[], &[2]]),
         trap("An acknowledgement arrives from the leader's earlier term", 5, &[
