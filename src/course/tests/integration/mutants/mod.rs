@@ -46,8 +46,10 @@ fn a_mutant_is_found_broken_unless_it_is_harmless() {
     let percent = model::testing::seeds(100).end;
     let stride = usize::try_from(100 / percent).unwrap().max(1);
     for (repair, Mutant { name, source }) in all_mutants().step_by(stride) {
-        let is_broken_within =
-            |run_count| repair.attack_with_runs(&source, run_count).outcomes.contains(&Outcome::Broken);
+        // A flood of messages leaves a run undecided, which fails the attack too.
+        let is_broken_within = |run_count| {
+            repair.attack_with_runs(&source, run_count).outcomes.iter().any(|outcome| *outcome != Outcome::Survived)
+        };
         // Try a short attack first, because an attack continues after its first failure.
         let is_broken = is_broken_within(10) || is_broken_within(200);
         if is_broken == harmless.contains_key(&*name) {
