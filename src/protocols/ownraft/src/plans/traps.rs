@@ -212,6 +212,8 @@ fn restart() -> Vec<Trap> {
         trap("A candidate restarts", 3, &[TimeOut(A), Restart(A)]),
         trap("A server restarts after it hears of a new term", 3, &[
             side(&[A, B]), Elect(A), Heal, UntilTermChanges(C), Restart(C),
+            // This time, the term comes in a reply.
+            Settle, side(&[A]), Elect(B), side(&[A, C]), UntilTermChanges(A), Restart(A),
         ]),
         trap("Servers restart after they store an entry", 3, &[
             Elect(A), Settle, Deposit(A), UntilLogChanges(B), Restart(B),
