@@ -22,7 +22,7 @@ visitEachLesson('a laptop', {
     await t.test('axe finds nothing', async () => assert.deepEqual(await findings(page), []));
     await restoreSticky(page);
     await t.test('each lab that is asked about shows its answer within twenty seconds', () => answersComeSoon(prerendered));
-    await t.test('the code that mounts a lab stays within 326 KB', releaseOnly, (sizes) => codeIsSmall(sizes, html, page.url()));
+    await t.test('the code that mounts a lab stays within 325 KB', releaseOnly, (sizes) => codeIsSmall(sizes, html, page.url()));
     await t.test('every lab comes to life, plays, stops, and unfolds over the text', () => labsPlay(page));
     await t.test('clients are drawn on their side of a cut', () => clientsKeepSides(page, prerendered));
   },
@@ -54,7 +54,7 @@ async function codeIsSmall(t, html, url) {
   for (const code of new Set([...html.matchAll(/<figure[^>]* data-code="([a-z]+)"/g)].map(([, name]) => name))) {
     seen.protocols.add(code);
     const files = [boot, ...metas('js'), ...metas('wasm'), ...metas(code)];
-    within(t, 326 * KB, await Promise.all(files.map((name) => transfer(new URL(name, url).href))));
+    within(t, 325 * KB, await Promise.all(files.map((name) => transfer(new URL(name, url).href))));
   }
 }
 

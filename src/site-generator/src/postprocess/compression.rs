@@ -19,6 +19,9 @@ const COMPRESSIBLE_EXTENSIONS: [&str; 9] = ["html", "css", "js", "wasm", "svg", 
 /// Compressing a smaller file would not save a packet.
 const MIN_FILE_BYTES: usize = 256;
 
+/// Below this quality, Brotli only has fixed context maps, which are made for text.
+const MIN_CONTEXT_MODELLING_QUALITY: i32 = 10;
+
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Effort {
     /// Takes minutes. For the stock site.
@@ -78,7 +81,7 @@ fn compress_file(path: &Path, effort: Effort, is_frame: bool, cache: &DiskCache)
     }
     let [brotli_copy, gzip_copy] = files::compressed_copies(path);
     if effort != Effort::GzipOnly {
-        let params = brotli_params(brotli_quality(effort, is_frame, content.len()), content.len());
+        let params = brotli_params(path, brotli_quality(effort, is_frame, content.len()), content.len());
         let key = CacheKey::new("brotli", &[format!("{params:?}").as_bytes(), &content]);
         files::write_atomically(&brotli_copy, &cache.get_or_compute(&key, || brotli(&content, &params))?)?;
     }
@@ -91,15 +94,15 @@ fn compress_file(path: &Path, effort: Effort, is_frame: bool, cache: &DiskCache)
     Ok(())
 }
 
-fn brotli_params(quality: i32, size_hint: usize) -> BrotliEncoderParams {
-    // Font mode also saves a few bytes on files that aren't fonts.
-    BrotliEncoderParams {
-        quality,
-        lgwin: 24,
-        mode: BrotliEncoderMode::BROTLI_MODE_FONT,
-        size_hint,
-        ..Default::default()
-    }
+fn brotli_params(path: &Path, quality: i32, size_hint: usize) -> BrotliEncoderParams {
+    let mode = if files::has_extension(path, "wasm") && quality >= MIN_CONTEXT_MODELLING_QUALITY {
+        // The high bits of an opcode predict the next byte, which saves about 1.5%.
+        BrotliEncoderMode::BROTLI_FORCE_MSB_PRIOR
+    } else {
+        // Font mode also saves a few bytes on files that aren't fonts.
+        BrotliEncoderMode::BROTLI_MODE_FONT
+    };
+    BrotliEncoderParams { quality, lgwin: 24, mode, size_hint, ..Default::default() }
 }
 
 fn gzip(content: &[u8], level: Compression) -> Vec<u8> {
@@ -128,10 +131,12 @@ mod tests {
     #[test]
     fn a_compressed_copy_decompresses_to_the_original() {
         let text = "The same line again and again.\n".repeat(40);
-        let mut decompressed = Vec::new();
-        brotli::BrotliDecompress(&mut &brotli(text.as_bytes(), &brotli_params(11, text.len()))[..], &mut decompressed)
-            .unwrap();
-        assert_eq!(decompressed, text.as_bytes());
+        for name in ["index.html", "app.wasm"] {
+            let compressed = brotli(text.as_bytes(), &brotli_params(Path::new(name), 11, text.len()));
+            let mut decompressed = Vec::new();
+            brotli::BrotliDecompress(&mut compressed.as_slice(), &mut decompressed).unwrap();
+            assert_eq!(decompressed, text.as_bytes(), "{name}");
+        }
     }
 
     #[test]
