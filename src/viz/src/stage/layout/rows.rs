@@ -173,8 +173,9 @@ pub(super) fn lay_out_scene(view: &View, frame: Viewport) -> Scene {
 /// first, and then the labels in the gaps.
 fn divide_height(view: &View, height: f32, gaps: f32, has_labels: bool) -> (f32, f32, f32) {
     let count = view.nodes.len();
-    let has_two_lines =
-        !view.has_leaders && height - RowLayout::min_picture_height(count) > TWO_LINE_HEADER - HEADER_HEIGHT;
+    let has_spare_line = height - RowLayout::min_picture_height(count) > TWO_LINE_HEADER - HEADER_HEIGHT;
+    // Between regions, a key's policy matters more than the height of the rows.
+    let has_two_lines = !view.has_leaders && (has_spare_line || servers_of_two_regions(view).is_some());
     let usual = if has_two_lines { TWO_LINE_HEADER + 1.0 } else { HEADER_HEIGHT };
     // Values mean nothing without their keys.
     let least = if view.has_leaders { TOP_MARGIN } else { HEADER_HEIGHT };

@@ -42,6 +42,20 @@ fn a_side_whose_servers_are_all_down_is_not_said_to_accept_writes() {
 }
 
 #[test]
+fn a_small_picture_names_the_policy_of_each_key() {
+    let state = course_lab("thirty-seconds");
+    for at in [2_050, 12_000] {
+        state.seek(ms(at));
+        for height in (220..300).step_by(10) {
+            let frame = Viewport::NARROW.with_layout(Layout::Rows, 354, height);
+            let (picture, faults) = audit(|| Picture::of(&state, frame, None).draw_svg(""));
+            assert!(faults.is_empty(), "at {at} ms, {height} px: {faults:?}");
+            assert_eq!(words(&picture.0).matches("via home").count(), 3, "at {at} ms, {height} px");
+        }
+    }
+}
+
+#[test]
 fn a_small_picture_says_which_side_cannot_commit_with_up_to_seven_servers() {
     for (count, prefix) in [(5, "n"), (6, "n"), (7, "n"), (7, "payments-db-")] {
         let mut lab = two_leaders_lab(Size::Small);
