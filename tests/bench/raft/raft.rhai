@@ -1,6 +1,5 @@
 // A counter on Raft, with the paper's timeouts. Reads go through the log too.
-const HEARTBEAT = 50;
-const BATCH = 16;
+// It has no constants, so that builds without them can run it for comparison.
 
 fn on_start() {
   if this.disk.term == () {
@@ -107,10 +106,10 @@ fn replicate() {
     let prev = this.next[node] - 1;
     send(node, #{
       kind: "append", term: this.disk.term, commit: this.commit,
-      prev: prev, prev_term: this.disk.log[prev].term, entries: this.disk.log.extract(prev + 1, BATCH)
+      prev: prev, prev_term: this.disk.log[prev].term, entries: this.disk.log.extract(prev + 1, 16)
     });
   }
-  set_timer("heartbeat", HEARTBEAT);
+  set_timer("heartbeat", 50);
 }
 
 fn on_append(from, msg) {

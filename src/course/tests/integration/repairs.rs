@@ -155,7 +155,7 @@ fn heartbeats_get_no_warning_but_a_steady_flood_does() {
     assert!(result.has_survived() && result.warnings.is_empty(), "{result:?}");
 
     let ring = "fn on_start() { if me() == 0 { send(1, 0); } } fn on_message(from, n) { send((me() + 1) % 3, n); }";
-    for source in [&raft.replace("HEARTBEAT = 50", "HEARTBEAT = 20"), ring] {
+    for source in [&raft.replace(r#""heartbeat", 50"#, r#""heartbeat", 20"#), ring] {
         let warnings = repair.attack_with_runs(source, 1).warnings;
         assert!(warnings.iter().any(|warning| warning.message.contains("steady flood")), "{warnings:?}");
     }
