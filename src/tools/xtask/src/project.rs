@@ -46,8 +46,10 @@ impl Project {
         env::var_os("CARGO_TARGET_DIR").map_or_else(|| self.path("target"), |dir| self.root.join(dir))
     }
 
+    /// Returns `.tools/`, or the directory that it links to. Tools record their own path, which must outlive the link.
     pub(crate) fn tools_dir(&self) -> PathBuf {
-        self.path(".tools")
+        let dir = self.path(".tools");
+        fs::read_link(&dir).map_or(dir, |target| self.root.join(target))
     }
 
     /// Returns a command that runs in the project's root, with the project's tools first on its `PATH`.

@@ -49,7 +49,7 @@ fn build_site(project: &Project, tag: &str) -> Result<()> {
     licences::check(project)?;
     // Other builds go on without these two, and make a worse site.
     site::editor::bundle(project)?;
-    npm::ensure_binaryen(project).ok_or_else(|| Error::new("a release needs Binaryen"))?;
+    npm::ensure_binaryen(project).map_err(|error| Error::new(format!("a release needs Binaryen: {error}")))?;
 
     site::release::build(project, &site::release::Options::default())?;
     shell::run(package::release_zip_command(project).arg(project.dist_dir()).arg(assets::dir(project)))

@@ -98,7 +98,7 @@ pub(crate) fn compile_wasm(
     run_cargo: fn(&mut Command) -> Result<()>,
 ) -> Result<CompiledWasm> {
     rustup::ensure_target(project, tools::WASM_TARGET)?;
-    let binaryen_dir = if options.fast { npm::find_binaryen(project) } else { npm::ensure_binaryen(project) };
+    let binaryen_dir = if options.fast { npm::find_binaryen(project) } else { npm::ensure_binaryen_or_warn(project) };
     let app = AppBuild::prepare(project, binaryen_dir.is_some())?;
     // The app takes longest and finishes on a single core, so everything else runs in the background.
     thread::scope(|scope| {

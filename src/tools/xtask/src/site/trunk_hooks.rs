@@ -43,7 +43,7 @@ pub(crate) fn post_build(project: &Project) -> Result<()> {
     prerender.arg("--reader").arg(file_reader_dir);
     if !is_release {
         prerender.arg("--quick");
-    } else if let Some(binaryen_dir) = npm::ensure_binaryen(project) {
+    } else if let Some(binaryen_dir) = npm::ensure_binaryen_or_warn(project) {
         prerender.arg("--binaryen").arg(binaryen_dir);
     }
     shell::run(&mut prerender)

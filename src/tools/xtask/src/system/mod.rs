@@ -76,7 +76,7 @@ fn macos_hint(programs: &[Program]) -> String {
         match program.executables[0] {
             "chromium" => packages.push("google-chrome"),
             "firefox-esr" => packages.push("firefox"),
-            "nginx" => packages.push("nginx"),
+            name @ ("nginx" | "shellcheck") => packages.push(name),
             "node" | "npm" => packages.push("node"),
             "python3" => packages.push("python"),
             // Homebrew has disabled this cask.

@@ -78,6 +78,9 @@ pub(crate) const CHROMEDRIVER: Program = Program::new(
 )
 .with_env_var("CHROMEDRIVER");
 
+pub(crate) const SHELLCHECK: Program =
+    Program::new("ShellCheck", &["shellcheck"], Package::new("shellcheck", "ShellCheck", "shellcheck"));
+
 pub(crate) const FIREFOX: Program = Program::new(
     "Firefox",
     &["firefox-esr", "firefox", "/Applications/Firefox.app/Contents/MacOS/firefox"],

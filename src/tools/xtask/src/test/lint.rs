@@ -1,4 +1,4 @@
-//! Runs rustfmt, Clippy and actionlint, and checks the licence notices.
+//! Runs rustfmt, Clippy, ShellCheck and actionlint, and checks the licence notices.
 
 use std::fs;
 
@@ -7,7 +7,8 @@ use crate::project::{Priority, Project};
 use crate::shell::{run_captured, run_quietly};
 use crate::site::draft;
 use crate::snapshot::Snapshot;
-use crate::tools::{ACTIONLINT, conda};
+use crate::system::{self, programs};
+use crate::tools::ACTIONLINT;
 use crate::{browser, licences};
 
 const DENY_WARNINGS: [&str; 4] = ["--keep-going", "--", "-D", "warnings"];
@@ -39,16 +40,14 @@ pub(super) fn check_licences(project: &Project) -> Result<String> {
     Ok(String::new())
 }
 
-/// Lints our own workflows, and those that we give to hosts.
+/// Lints `.ci/`, our own workflows, and those that we give to hosts.
 pub(super) fn check_workflows(project: &Project) -> Result<String> {
-    if !ACTIONLINT.is_installed(project) && conda::find_manager(project).is_some() {
-        conda::install_pinned(project, ACTIONLINT)?;
-    }
-    let Some(actionlint) = project.find_program(ACTIONLINT.program) else {
-        println!("skipped, because neither actionlint nor conda is on the PATH");
-        return Ok(String::new());
-    };
+    // actionlint also uses ShellCheck, for the scripts in workflows.
+    system::ensure_installed(project, &[programs::SHELLCHECK])?;
+    run_quietly(project.command("shellcheck").args(Snapshot::of_paths(&project.root, &[".ci"]).files()))?;
+
+    ACTIONLINT.ensure_installed(project)?;
     let mut workflows = Snapshot::of_paths(&project.root, &[".github/workflows", "public/hosting"]);
     workflows.retain(|path| fs::read_to_string(project.root.join(path)).is_ok_and(|text| text.contains("\njobs:")));
-    run_captured(project.command(actionlint).args(workflows.files()))
+    run_captured(project.command(ACTIONLINT.pinned.program).args(workflows.files()))
 }

@@ -2,7 +2,7 @@
 
 use std::path::PathBuf;
 
-use super::PinnedTool;
+use super::tool::PinnedTool;
 use crate::error::{Error, Result};
 use crate::project::Project;
 use crate::shell;
@@ -29,40 +29,37 @@ fn find_package(project: &Project, tool: PinnedTool) -> Option<PathBuf> {
     (dir.is_dir() && tool.is_installed(project)).then_some(dir)
 }
 
-/// Like [`find_binaryen`], but first installs Binaryen and terser if they are missing. Warns if that fails.
-pub(crate) fn ensure_binaryen(project: &Project) -> Option<PathBuf> {
-    let dir = try_ensure_binaryen(project);
-    if dir.is_none() {
-        println!("Could not install Binaryen with npm, so the site's code will be twice as large");
-    }
-    dir
+/// Like [`find_binaryen`], but first installs Binaryen and terser if they are missing.
+pub(crate) fn ensure_binaryen(project: &Project) -> Result<PathBuf> {
+    find_or_install(project, TERSER, TERSER.version, || find_package(project, TERSER))?;
+    find_or_install(project, BINARYEN, &format!("{}.0.0", BINARYEN.version), || find_binaryen(project))
 }
 
-fn try_ensure_binaryen(project: &Project) -> Option<PathBuf> {
-    if find_package(project, TERSER).is_none() {
-        install(project, &format!("{}@{}", TERSER.package, TERSER.version)).ok()?;
-    }
-    find_binaryen(project).or_else(|| {
-        install(project, &format!("{}@{}.0.0", BINARYEN.package, BINARYEN.version)).ok()?;
-        find_binaryen(project)
-    })
+pub(crate) fn ensure_binaryen_or_warn(project: &Project) -> Option<PathBuf> {
+    let warn =
+        |error: &Error| println!("Could not install Binaryen, so the site's code will be twice as large: {error}");
+    ensure_binaryen(project).inspect_err(warn).ok()
 }
 
 /// Returns the program's path, after installing it if it is missing. Warns if that fails.
 pub(crate) fn ensure_pagefind(project: &Project) -> Option<PathBuf> {
-    let program = ensure_program(project, PAGEFIND);
-    if program.is_none() {
-        println!("Could not install Pagefind with npm, so the draft will have no search");
-    }
-    program
+    let find = || project.find_program(PAGEFIND.program).filter(|_| PAGEFIND.is_installed(project));
+    let warn = |error: &Error| println!("Could not install Pagefind, so the draft will have no search: {error}");
+    find_or_install(project, PAGEFIND, PAGEFIND.version, find).inspect_err(warn).ok()
 }
 
-fn ensure_program(project: &Project, tool: PinnedTool) -> Option<PathBuf> {
-    let find = || project.find_program(tool.program).filter(|_| tool.is_installed(project));
-    find().or_else(|| {
-        install(project, &format!("{}@{}", tool.package, tool.version)).ok()?;
-        find()
-    })
+fn find_or_install(
+    project: &Project,
+    tool: PinnedTool,
+    npm_version: &str,
+    find: impl Fn() -> Option<PathBuf>,
+) -> Result<PathBuf> {
+    if let Some(path) = find() {
+        return Ok(path);
+    }
+    let package = format!("{}@{npm_version}", tool.package);
+    install(project, &package)?;
+    find().ok_or_else(|| Error::new(format!("npm installed {package}, but `{} --version` fails", tool.program)))
 }
 
 /// Installs `NAME@VERSION` into `.tools/`.

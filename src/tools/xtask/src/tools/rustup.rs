@@ -30,6 +30,7 @@ pub(crate) fn ensure_std_source(project: &Project) -> bool {
     let _lock = project.lock("rustup");
     println!("Adding the standard library's source");
     let result = shell::run(project.command("rustup").args(["component", "add", "rust-src"]));
+    // rustup prints its own error.
     let is_installed = result.is_ok() && find_std_source(project).is_some();
     if !is_installed {
         println!("Could not install the standard library's source with rustup, so the WASM will be larger");
