@@ -1,7 +1,7 @@
 // The site under test: the optimised build or a draft, served by the project's own `cutset serve`.
 //
 //   CUTSET_DIST  the built site; `dist/` of the project unless set
-//   CUTSET   the `cutset` command; the newest of target/{release,debug}/cutset unless set
+//   CUTSET   the `cutset` command; the newest of target/{release,debug,native/debug}/cutset unless set
 
 import { spawn } from 'node:child_process';
 import { existsSync, readFileSync, readdirSync, statSync } from 'node:fs';
@@ -40,7 +40,7 @@ export const labProtocols = () => readdirSync(fromRoot('src/protocols'), { withF
 export function binary() {
   if (process.env.CUTSET) return process.env.CUTSET;
   const target = process.env.CARGO_TARGET_DIR ?? fromRoot('target');
-  const built = [`${target}/release/cutset`, `${target}/debug/cutset`].filter(existsSync);
+  const built = [`${target}/release/cutset`, `${target}/debug/cutset`, `${target}/native/debug/cutset`].filter(existsSync);
   if (built.length === 0) throw new Error('no `cutset` binary: run `cargo build -p cutset`, or set CUTSET');
   return built.sort((a, b) => statSync(b).mtimeMs - statSync(a).mtimeMs)[0];
 }

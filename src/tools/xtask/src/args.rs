@@ -15,9 +15,9 @@ serve    Build a draft of the site, and serve it as soon as the text is ready
   --watch            Rebuild the draft and reload its pages when a file changes
   --release          Replace the draft with the optimised site once that is built
 
-test     Run the quick tier: formatting, lints, native tests, claims, short hunts, and the draft in Chromium
-  --only NAME        Run one step or tier; `--only release` tests the optimised site
-  --full             Run both tiers with all seeds, plus model checking and three browsers
+test     Run the quick tier: formatting, native tests, claims, short hunts, and the draft in Chromium
+  --only NAME        Run one step or tier, such as `static` (Clippy) or `release` (the optimised site)
+  --full             Run every tier with all seeds, plus model checking and three browsers
   --list             List the tiers and steps
   --lesson ID        Test one lesson's claims and labs
   --spec NAME        Run one file from tests/browser/specs

@@ -22,8 +22,10 @@ pub(crate) fn run(project: &Project) -> Result<()> {
 
     for (heading, group) in [
         ("Needed for `cargo xtask test`, which installs them when run as root", programs::QUICK_TIER),
+        ("Also needed for `test --only static`", &[programs::SHELLCHECK]),
+        ("Also needed for `test --only wasm`", &[programs::CHROMEDRIVER]),
         ("Also needed for `test --only release`", programs::WEB_SERVERS),
-        ("Also needed for `test --full`", &[programs::CHROMEDRIVER, programs::FIREFOX]),
+        ("Also needed for `test --full`", &[programs::FIREFOX]),
         ("Optional, for the WebKit tests in `test --full`", programs::WEBKIT),
     ] {
         println!("\n{heading}:");

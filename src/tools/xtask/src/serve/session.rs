@@ -80,7 +80,7 @@ fn build_text(project: &Project, site_dir: &Path) -> Result<PageWriter> {
     let pagefind = thread::scope(|scope| -> Result<_> {
         let pagefind_job = scope.spawn(|| npm::ensure_pagefind(project));
         scope.spawn(|| editor::bundle_or_warn(project));
-        cutset::build_minimal(project)?;
+        cutset::build_minimal(project, shell::run)?;
         Ok(shell::join(pagefind_job))
     })?;
     let mut pages = PageWriter::new(project, site_dir, pagefind.as_deref());

@@ -187,13 +187,13 @@ impl Step {
             }
             Self::BuildApp => rebuild_app(project, site_dir)?,
             Self::BuildCutset => {
-                cutset::build_minimal(project)?;
+                cutset::build_minimal(project, shell::run)?;
                 pages.stop();
             }
             Self::BuildAppAndCutset => {
                 thread::scope(|scope| {
                     let app_job = scope.spawn(|| rebuild_app(project, site_dir));
-                    cutset::build_minimal(project)?;
+                    cutset::build_minimal(project, shell::run)?;
                     shell::join(app_job)
                 })?;
                 pages.stop();

@@ -14,11 +14,18 @@ pub(crate) fn build(project: &Project, priority: Priority) -> Result<PathBuf> {
     Ok(debug_binary_path(&project.target_dir()))
 }
 
-/// Builds `cutset` without the features that only a release needs, and returns its path.
-pub(crate) fn build_minimal(project: &Project) -> Result<PathBuf> {
-    let mut cargo = project.cargo_with_output_dir(&minimal_output_dir(project));
-    shell::run(cargo.args(["build", "--locked", "--package", "cutset", "--no-default-features"]))?;
+/// Builds `cutset` without the features that only a release needs, and returns its path. `run_cargo` decides whether
+/// the compiler's output is shown.
+pub(crate) fn build_minimal(project: &Project, run_cargo: fn(&mut Command) -> Result<()>) -> Result<PathBuf> {
+    run_cargo(cargo_for_minimal(project, "build").args(["--package", "cutset"]))?;
     Ok(minimal_path(project))
+}
+
+/// Returns a cargo command, such as `test`, that shares its build with [`build_minimal`].
+pub(crate) fn cargo_for_minimal(project: &Project, subcommand: &str) -> Command {
+    let mut cargo = project.cargo_with_output_dir(&minimal_output_dir(project));
+    cargo.args([subcommand, "--locked", "--no-default-features"]);
+    cargo
 }
 
 /// Returns the path that [`build_minimal`] writes to, without building anything.

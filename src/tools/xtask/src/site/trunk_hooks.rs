@@ -26,8 +26,11 @@ pub(crate) fn post_build(project: &Project) -> Result<()> {
     let build_file_reader = if is_release { file_reader::build_release } else { draft::build_file_reader };
     let (cutset, file_reader_dir) = thread::scope(|scope| -> Result<_> {
         let file_reader_job = scope.spawn(|| build_file_reader(project));
-        let cutset =
-            if is_release { cutset::build(project, Priority::Normal)? } else { cutset::build_minimal(project)? };
+        let cutset = if is_release {
+            cutset::build(project, Priority::Normal)?
+        } else {
+            cutset::build_minimal(project, shell::run)?
+        };
         Ok((cutset, shell::join(file_reader_job)?))
     })?;
 

@@ -22,7 +22,8 @@ pub(super) fn run_clippy(project: &Project) -> Result<String> {
     let lint_native =
         |args: &[&str]| run_quietly(project.cargo().args(["clippy", "--locked"]).args(args).args(DENY_WARNINGS));
     lint_native(&["--workspace", "--all-targets"])?;
-    lint_native(&["--package", "cutset", "--no-default-features"])?;
+    // Selecting the whole workspace keeps the dependencies' features, so only two crates are checked again.
+    lint_native(&["--workspace", "--no-default-features", "--bin", "cutset", "--test", "program"])?;
 
     let mut unsplit_app = draft::cargo_for_app(project, "clippy", Priority::Normal)?;
     run_quietly(unsplit_app.args(DENY_WARNINGS))?;
@@ -44,7 +45,7 @@ pub(super) fn check_licences(project: &Project) -> Result<String> {
 pub(super) fn check_workflows(project: &Project) -> Result<String> {
     // actionlint also uses ShellCheck, for the scripts in workflows.
     system::ensure_installed(project, &[programs::SHELLCHECK])?;
-    run_quietly(project.command("shellcheck").args(Snapshot::of_paths(&project.root, &[".ci"]).files()))?;
+    run_quietly(project.command("shellcheck").args(["--external-sources", "--check-sourced", ".ci/run"]))?;
 
     ACTIONLINT.ensure_installed(project)?;
     let mut workflows = Snapshot::of_paths(&project.root, &[".github/workflows", "public/hosting"]);

@@ -7,7 +7,7 @@ use std::{env, fs};
 use super::tally::Tally;
 use crate::browser;
 use crate::error::{Error, Result};
-use crate::project::{Priority, Project};
+use crate::project::Project;
 use crate::shell::{run_captured, run_quietly};
 use crate::site::cutset;
 use crate::system::programs;
@@ -19,8 +19,47 @@ const HUNT_LINE_PREFIX: &str = "# hunt: --seeds 0..";
 /// `cutset hunt` prints this when it had to cut runs short.
 const LIMIT_WARNING: &str = "hit a limit of the simulator";
 
+/// The packages whose tests take longer to optimise than that saves in running them. None may depend on another, or
+/// that one's library would be compiled again.
+const UNOPTIMISED_TESTS: &[&str] = &[
+    "protocol-backup",
+    "protocol-commit",
+    "protocol-consumers",
+    "protocol-coordination",
+    "protocol-gossip",
+    "protocol-merge",
+    "protocol-ownraft",
+    "protocol-programs",
+    "protocol-quorum",
+    "protocol-regions",
+];
+
+/// Runs the tests of `cargo test`, except those that need the feature `finish`.
 pub(super) fn run_quick_tests(project: &Project) -> Result<String> {
-    run_captured(&mut cargo_test(project))
+    let mut optimised = cutset::cargo_for_minimal(project, "test");
+    let mut unoptimised = cutset::cargo_for_minimal(project, "test");
+    for package in list_packages(project, &["--depth", "0"])? {
+        if UNOPTIMISED_TESTS.contains(&package.as_str()) {
+            let level = format!("profile.test.package.{package}.opt-level=0");
+            unoptimised.args(["--package", &package, "--config", &level]);
+        } else {
+            optimised.args(["--package", &package]);
+        }
+    }
+    match [optimised, unoptimised].map(|mut cargo| run_captured(cargo.arg("--no-fail-fast"))) {
+        [Ok(first), Ok(second)] => Ok(first + &second),
+        results => Err(Error::new(results.map(|result| result.unwrap_or_else(|error| error.to_string())).join("\n"))),
+    }
+}
+
+/// Returns the names in a `cargo tree`, whose roots are by default the packages that `cargo test` tests.
+fn list_packages(project: &Project, tree_args: &[&str]) -> Result<Vec<String>> {
+    let tree = run_captured(project.cargo().args(["tree", "--quiet", "--locked", "--prefix", "none"]).args(tree_args))?;
+    Ok(tree.lines().filter_map(|line| Some(line.split_once(" v")?.0.to_owned())).collect())
+}
+
+pub(super) fn run_finish_tests(project: &Project) -> Result<String> {
+    run_captured(cargo_test(project).args(["--package", "cutset", "--package", "site-generator"]))
 }
 
 pub(super) fn run_full_tests(project: &Project) -> Result<String> {
@@ -56,13 +95,13 @@ pub(super) fn check_claims_with_other_seeds(project: &Project) -> Result<String>
 }
 
 fn check_claims(project: &Project, flags: &[&str]) -> Result<String> {
-    let cutset = cutset::build(project, Priority::Normal)?;
+    let cutset = cutset::build_minimal(project, run_quietly)?;
     run_captured(project.command(cutset).arg("claims").args(flags))
 }
 
 pub(super) fn compare_with_real_systems(project: &Project) -> Result<String> {
     browser::set_up(project, programs::REAL_SYSTEMS)?;
-    let cutset = cutset::build(project, Priority::Normal)?;
+    let cutset = cutset::build_minimal(project, run_quietly)?;
     let dir = project.path("tests/real");
     run_quietly(project.command("npm").args(["ci", "--no-audit", "--no-fund"]).current_dir(&dir))?;
     // `npm test` runs one file at a time, because the coordination tests depend on real time.
@@ -81,7 +120,7 @@ pub(super) fn run_full_hunts(project: &Project) -> Result<String> {
 }
 
 fn run_hunts(project: &Project, seeds_percent: u64) -> Result<String> {
-    let cutset = cutset::build(project, Priority::Normal)?;
+    let cutset = cutset::build_minimal(project, run_quietly)?;
     let dir = project.path("tests/hunt");
     let entries = fs::read_dir(&dir).map_err(Error::io(&dir))?;
     let mut lab_files: Vec<_> = entries.flatten().map(|entry| entry.path()).collect();
@@ -117,6 +156,19 @@ fn parse_hunt_flags(lab_text: &str, seeds_percent: u64) -> Option<String> {
 mod tests {
     use super::*;
     use crate::snapshot::Snapshot;
+
+    #[test]
+    fn unoptimised_packages_are_tested_and_do_not_depend_on_each_other() {
+        let project = Project::current();
+        let tested = list_packages(&project, &["--depth", "0"]).unwrap();
+        assert!(tested.iter().any(|name| name == "cutset") && !tested.iter().any(|name| name == "ui"), "{tested:?}");
+        for &package in UNOPTIMISED_TESTS {
+            assert!(tested.iter().any(|name| name == package), "`cargo test` doesn't test {package}");
+            let mut needed = list_packages(&project, &["--package", package]).unwrap();
+            needed.retain(|name| UNOPTIMISED_TESTS.contains(&name.as_str()));
+            assert_eq!(needed, [package]);
+        }
+    }
 
     #[test]
     fn a_short_hunt_has_fewer_seeds_and_keeps_its_other_flags() {

@@ -30,6 +30,14 @@ impl Site {
             Self::Release => Err(Error::new("there is no built site to test; run `cargo xtask build` first")),
         }
     }
+
+    /// Builds the `cutset` that writes and serves this kind of site, and returns its path.
+    pub(super) fn build_cutset(self, project: &Project) -> Result<PathBuf> {
+        match self {
+            Self::Draft => cutset::build_minimal(project, shell::run_quietly),
+            Self::Release => cutset::build(project, Priority::Normal),
+        }
+    }
 }
 
 /// Tests get a separate draft, so `serve --watch` can run at the same time.
@@ -47,7 +55,7 @@ pub(super) fn build_draft(project: &Project) -> Result<String> {
 
     files::remove_dir_if_exists(&site_dir)?;
     let (cutset, file_reader_dir) = thread::scope(|scope| -> Result<_> {
-        let cutset_job = scope.spawn(|| cutset::build(project, Priority::Normal));
+        let cutset_job = scope.spawn(|| Site::Draft.build_cutset(project));
         let bindgen_job = scope.spawn(|| tools::WASM_BINDGEN.ensure_installed(project));
         shell::run_quietly(&mut draft::cargo_for_app(project, "build", Priority::Low)?)?;
         shell::join(bindgen_job)?;
@@ -71,6 +79,17 @@ pub(super) fn build_release(project: &Project) -> Result<String> {
     // This installs npm. The size budgets assume Binaryen, which comes from there.
     browser::set_up(project, &[])?;
     shell::run_captured(project.cargo().args(["xtask", "build"]))
+}
+
+/// Runs `trunk build` as someone who has Trunk would type it, and returns the site's directory.
+pub(super) fn build_with_trunk(project: &Project) -> Result<PathBuf> {
+    tools::TRUNK.ensure_installed(project)?;
+    tools::WASM_BINDGEN.ensure_installed(project)?;
+    let site_dir = project.target_dir().join("tested-trunk");
+    let mut trunk = project.command(tools::TRUNK.pinned.program);
+    // Trunk rejects the usual `NO_COLOR=1`.
+    shell::run_quietly(trunk.env_remove("NO_COLOR").args(["build", "--dist"]).arg(&site_dir))?;
+    Ok(site_dir)
 }
 
 /// Does the slowest part of [`build_release`] ahead of time.

@@ -1,14 +1,15 @@
 //! The steps that need Node or a browser. A spec is a test file in `tests/browser/specs`.
 
+use std::path::Path;
 use std::process::Command;
 
-use super::sites::Site;
+use super::sites::{self, Site};
 use super::tally::Tally;
 use crate::browser;
 use crate::error::{Error, Result};
-use crate::project::{Priority, Project};
+use crate::project::Project;
 use crate::shell::run_captured;
-use crate::site::{cutset, editor, file_reader};
+use crate::site::{editor, file_reader};
 use crate::system::programs;
 
 /// These need neither a site nor a browser.
@@ -25,6 +26,8 @@ const QUICK_TIER_SPECS: &[&str] = &[
     "share",
     "text-widths",
 ];
+/// These need the app, the search index and the file reader, each of which Trunk's hooks have to add.
+const TRUNK_SPECS: &[&str] = &["dropped", "partition-by-mouse", "search"];
 /// These visit every lesson, or only the one in `CUTSET_LESSON`. The release tier runs them too.
 const LESSON_SPECS: &[&str] = &["lessons-on-a-laptop", "lessons-on-a-phone"];
 const RELEASE_TIER_SPECS: &[&str] = &[
@@ -67,6 +70,11 @@ pub(super) fn run_release_tier(project: &Project) -> Result<String> {
     run_captured(&mut specs_command(project, Site::Release, &[LESSON_SPECS, RELEASE_TIER_SPECS].concat())?)
 }
 
+pub(super) fn run_on_trunk_build(project: &Project) -> Result<String> {
+    let site_dir = sites::build_with_trunk(project)?;
+    run_captured(&mut specs_command_for_dir(project, &site_dir, &Site::Draft.build_cutset(project)?, TRUNK_SPECS)?)
+}
+
 pub(super) fn run_for_lesson(project: &Project, site: Site, lesson_id: &str) -> Result<String> {
     run_captured(specs_command(project, site, LESSON_SPECS)?.env("CUTSET_LESSON", lesson_id))
 }
@@ -89,15 +97,17 @@ fn run_with_all_browsers(project: &Project, npm_script: &str) -> Result<String> 
     browser::set_up(project, &[programs::FIREFOX])?;
     browser::set_up_webkit_or_warn(project);
     let mut npm = npm_script_command(project, npm_script)?;
-    run_captured(npm.env("CUTSET", cutset::build(project, Priority::Normal)?))
+    run_captured(npm.env("CUTSET", Site::Release.build_cutset(project)?))
 }
 
 /// Prepares the site, and returns a command that runs the specs against it in Chromium.
 fn specs_command(project: &Project, site: Site, specs: &[&str]) -> Result<Command> {
+    specs_command_for_dir(project, &site.prepare(project)?, &site.build_cutset(project)?, specs)
+}
+
+fn specs_command_for_dir(project: &Project, site_dir: &Path, cutset: &Path, specs: &[&str]) -> Result<Command> {
     let mut npm = npm_script_command(project, "specs")?;
-    npm.args(spec_paths(specs));
-    npm.env("CUTSET_DIST", site.prepare(project)?);
-    npm.env("CUTSET", cutset::build(project, Priority::Normal)?);
+    npm.args(spec_paths(specs)).env("CUTSET_DIST", site_dir).env("CUTSET", cutset);
     Ok(npm)
 }
 
@@ -123,7 +133,7 @@ mod tests {
 
     #[test]
     fn every_listed_spec_exists() {
-        for name in [SCRIPT_SPECS, QUICK_TIER_SPECS, LESSON_SPECS, RELEASE_TIER_SPECS].concat() {
+        for name in [SCRIPT_SPECS, QUICK_TIER_SPECS, TRUNK_SPECS, LESSON_SPECS, RELEASE_TIER_SPECS].concat() {
             assert_eq!(find_spec(&Project::current(), name).unwrap(), name);
         }
     }

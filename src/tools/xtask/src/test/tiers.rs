@@ -8,9 +8,10 @@ const STEPS: &[Step<'static>] = &[
     Step::new("format", "rustfmt", &lint::check_formatting),
     Step::new("scripts", "JavaScript formatting, lints, types and unit tests", &specs::check_scripts).in_background(),
     Step::new("lint", "Clippy, for native code and for WASM with and without splitting", &lint::run_clippy),
-    Step::new("workflows", "actionlint, for the GitHub workflows", &lint::check_workflows),
+    Step::new("workflows", "ShellCheck and actionlint, for CI's scripts and workflows", &lint::check_workflows),
     Step::new("licences", "the dependencies' licences and their notices", &lint::check_licences),
-    Step::new("unit", "`cargo test`, with fewer seeds in the slowest tests", &native::run_quick_tests),
+    Step::new("unit", "the native tests, with fewer seeds in the slowest", &native::run_quick_tests),
+    Step::new("finish", "the native tests of the code that only a release needs", &native::run_finish_tests),
     Step::new("native", "`cargo test`, with all seeds", &native::run_full_tests),
     Step::new("model-checking", "every state of a small Raft cluster", &native::run_model_checker),
     Step::new("claims", "the lessons' claims about their labs", &native::check_all_claims),
@@ -20,7 +21,8 @@ const STEPS: &[Step<'static>] = &[
     Step::new("smoke", "the main paths through the draft, in Chromium", &specs::run_quick_tier),
     Step::new("compile", "compiling the optimised WASM and installing tools", &sites::compile_release).in_background(),
     Step::new("wasm", "the golden hashes in WASM, in Chromium", &specs::run_wasm_tests),
-    Step::new("downloads", "installing the build's tools from a local server", &native::run_download_tests),
+    Step::new("downloads", "installing the build's tools from a local server", &native::run_download_tests)
+        .in_background(),
     Step::new("build", "building the optimised site", &sites::build_release),
     Step::new("site", "every lesson, the chunks, sizes and offline reading, in Chromium", &specs::run_release_tier),
     Step::new("hosting", "the packaged zip and program, on common web servers", &hosting::test_package),
@@ -29,13 +31,14 @@ const STEPS: &[Step<'static>] = &[
     Step::new("luck", "the lessons' claims with thirty other seeds", &native::check_claims_with_other_seeds),
     Step::new("real", "comparisons with etcd, ZooKeeper and PostgreSQL", &native::compare_with_real_systems),
     Step::new("install", "installing the program with `cargo install`", &hosting::test_cargo_install),
+    Step::new("trunk", "a draft from a plain `trunk build`, in Chromium", &specs::run_on_trunk_build),
 ];
 
 struct Tier {
     name: &'static str,
     command: &'static str,
     steps: &'static [&'static str],
-    /// Other tiers that this one makes redundant.
+    /// Other tiers and steps that this one makes redundant.
     covers: &'static [&'static str],
 }
 
@@ -43,18 +46,13 @@ const TIERS: &[Tier] = &[
     Tier {
         name: "quick",
         command: "cargo xtask test",
-        steps: &[
-            "format",
-            "unit",
-            "claims",
-            "short-hunt",
-            "scripts",
-            "lint",
-            "workflows",
-            "licences",
-            "draft",
-            "smoke",
-        ],
+        steps: &["format", "unit", "claims", "short-hunt", "scripts", "draft", "smoke"],
+        covers: &[],
+    },
+    Tier {
+        name: "static",
+        command: "cargo xtask test --only static",
+        steps: &["lint", "workflows", "licences"],
         covers: &[],
     },
     Tier {
@@ -85,7 +83,7 @@ const TIERS: &[Tier] = &[
             "hosting",
             "browser",
         ],
-        covers: &["quick", "release"],
+        covers: &["quick", "static", "finish", "release"],
     },
 ];
 
@@ -161,14 +159,17 @@ mod tests {
     fn a_run_lists_the_tests_it_skipped() {
         let skipped_by = |selected| -> Vec<_> {
             let text = describe_skipped(Some(selected));
-            ["quick", "release", "full", "luck"].into_iter().filter(|name| text.contains(name)).collect()
+            ["quick", "static", "release", "full", "finish", "luck"]
+                .into_iter()
+                .filter(|name| text.contains(name))
+                .collect()
         };
-        assert_eq!(skipped_by("quick"), ["release", "full", "luck"]);
-        assert_eq!(skipped_by("release"), ["quick", "full", "luck"]);
-        assert_eq!(skipped_by("luck"), ["quick", "release", "full"]);
+        assert_eq!(skipped_by("quick"), ["static", "release", "full", "finish", "luck"]);
+        assert_eq!(skipped_by("release"), ["quick", "static", "full", "finish", "luck"]);
+        assert_eq!(skipped_by("luck"), ["quick", "static", "release", "full", "finish"]);
         assert_eq!(
             describe_skipped(Some("full")),
-            "Skipped:\n  long, luck, real, install: cargo xtask test --only NAME"
+            "Skipped:\n  long, luck, real, install, trunk: cargo xtask test --only NAME"
         );
     }
 }
