@@ -10,7 +10,7 @@ use crate::serve::milestone;
 use crate::{files, shell};
 
 pub(super) fn run(project: &Project) -> Result<MissedGoals> {
-    println!("Measuring a new machine (about 100 minutes)");
+    println!("Measuring a new machine (about three hours)");
     let mut missed = MissedGoals::new();
     let mut report = |label, started: Instant, goal| missed.extend(report_duration(label, started.elapsed(), goal));
 
@@ -38,11 +38,16 @@ pub(super) fn run(project: &Project) -> Result<MissedGoals> {
     shell::run_quietly(clone.cargo().args(["xtask", "package"]))?;
     report("`package` after `build`", started, Some(Duration::from_mins(6)));
 
-    let clone = fresh_clone::create(project)?;
-    let started = Instant::now();
-    shell::run(clone.command("bash").arg(".ci/run"))?;
-    report("`.ci/run` on a clean clone", started, Some(Duration::from_mins(60)));
+    let cache_dir = project.target_dir().join("clone-cache");
+    files::remove_dir_if_exists(&cache_dir)?;
+    for (label, goal_minutes) in [("`.ci/run` on a new machine", 80), ("`.ci/run` with its cache", 50)] {
+        let clone = fresh_clone::create(project)?;
+        let started = Instant::now();
+        shell::run(clone.command("bash").arg(".ci/run").env("XDG_CACHE_HOME", &cache_dir))?;
+        report(label, started, Some(Duration::from_mins(goal_minutes)));
+    }
 
+    files::remove_dir_if_exists(&cache_dir)?;
     files::remove_dir_if_exists(&clone.root)?;
     Ok(missed)
 }
