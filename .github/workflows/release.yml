@@ -1,5 +1,5 @@
-# Publishes a release for each version tag. See "Releasing" in CONTRIBUTING.md.
-# Started by hand on a branch, it builds and tests everything, but publishes nothing.
+# Publishes a release for each version tag whose tests pass. See "Releasing" in CONTRIBUTING.md.
+# Started by hand on a branch, it runs the tests and builds every file, but publishes nothing.
 
 name: Release
 on:
@@ -19,6 +19,9 @@ env:
   TAG: ${{ inputs.tag || github.ref_name }}
 
 jobs:
+  test:
+    uses: ./.github/workflows/test.yml
+
   site:
     runs-on: ubuntu-24.04
     timeout-minutes: 90
@@ -69,7 +72,7 @@ jobs:
           if-no-files-found: error
 
   publish:
-    needs: program
+    needs: [test, program]
     if: github.event_name == 'push'
     runs-on: ubuntu-24.04
     timeout-minutes: 20

@@ -38,9 +38,9 @@ jobs:
       name: github-pages
       url: ${{ steps.published.outputs.page_url }}
     steps:
-      - uses: actions/checkout@v5
+      - uses: actions/checkout@v6
       - id: pages
-        uses: actions/configure-pages@v5
+        uses: actions/configure-pages@v6
       - name: Download cutset
         working-directory: ${{ runner.temp }}
         env:
@@ -57,8 +57,8 @@ jobs:
         run: |
           "$RUNNER_TEMP/cutset" claims "$COURSE"
           "$RUNNER_TEMP/cutset" build "$COURSE" --out "$RUNNER_TEMP/site" --url "$SITE_URL" --no-compress
-      - uses: actions/upload-pages-artifact@v4
+      - uses: actions/upload-pages-artifact@v5
         with:
           path: ${{ runner.temp }}/site
       - id: published
-        uses: actions/deploy-pages@v4
+        uses: actions/deploy-pages@v5
