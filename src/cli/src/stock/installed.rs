@@ -157,8 +157,9 @@ fn run_xtask_build(project_dir: &Path, program: Option<&Path>) -> Result<(), Cli
     cargo.args(["xtask", "build"]).current_dir(project_dir);
     if let Some(program) = program {
         cargo.arg("--cutset").arg(program);
-        // Override the user's target directory, so that the artifacts are removed along with the copy.
-        cargo.env("CARGO_TARGET_DIR", project_dir.join("target"));
+        // Override the user's directories, so that the artifacts are removed along with the copy.
+        let target_dir = project_dir.join("target");
+        cargo.env("CARGO_TARGET_DIR", &target_dir).env("CARGO_BUILD_BUILD_DIR", &target_dir);
     }
     output::println(format_args!("Building the course, once, in {}", project_dir.display()));
     let status = cargo.status().map_err(|error| CliError(format!("can't run `cargo`: {error}")))?;
