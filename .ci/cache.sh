@@ -4,7 +4,7 @@
 
 cache_dir=${XDG_CACHE_HOME:-$HOME/.cache}/cutset-ci
 # Cargo never deletes the crates of old dependencies, so start again at about twice a fresh cache's size.
-cache_limit_mb=5000
+cache_limit_mb=7000
 # Whether open_cache found an earlier run's work.
 is_cache_warm=false
 
