@@ -21,6 +21,13 @@ const hosts = {
 
 const types = { css: 'text/css', html: 'text/html', js: 'text/javascript', svg: 'image/svg+xml', wasm: 'application/wasm', woff2: 'font/woff2' };
 
+/** Leaves a page. That cuts off what it is still fetching, such as a font that a playing lab has just needed. */
+async function leave(page, record) {
+  const earlier = record.failed.length;
+  await page.goto('about:blank');
+  record.failed.push(...record.failed.splice(earlier).filter((line) => !line.endsWith('net::ERR_ABORTED')));
+}
+
 describe('a host', { concurrency: true }, () => {
   for (const [name, serve] of Object.entries(hosts)) {
     describe(name, { concurrency: 1 }, () => {
@@ -67,6 +74,7 @@ describe('a host', { concurrency: true }, () => {
           if (mounted.length === 0) await page.waitForLoadState('networkidle');
           const links = await page.locator('a[href]').evaluateAll((all) => all.map((one) => one.href.split('#')[0]));
           due.push(...links.filter((link) => link.startsWith(host.address) && link.endsWith('/')));
+          await leave(page, record);
         }
         assert.ok(seen.size > 10 && labs > seen.size, `${seen.size} pages, ${labs} labs`);
         assert.deepEqual([record.failed, record.errors, record.breaches], [[], [], []]);
