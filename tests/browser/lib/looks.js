@@ -51,6 +51,17 @@ export async function alone(page, element) {
   });
   const { width, height: now } = page.viewportSize();
   if (now < height + 400) await page.setViewportSize({ width, height: height + 400 });
+  await refitted(page);
+}
+
+/**
+ * Waits until labs have been fitted to a new layout. They do that on a timer, `RESIZE_DEBOUNCE_MS` after the window is
+ * resized, and a timer of the same length that starts later also fires later.
+ */
+async function refitted(page) {
+  await drawn(page);
+  await page.evaluate(() => new Promise((done) => setTimeout(done, 100)));
+  await drawn(page);
 }
 
 /** Waits until everything that has changed is drawn. */
