@@ -1,7 +1,7 @@
 //! A crate is compiled again for each set of features, and so is everything that depends on it.
 //!
-//! These tests compare cargo's plans for two commands. `cargo tree` is not enough, because it doesn't tell a crate that
-//! build scripts and macros use from the same crate in the program.
+//! `cargo tree` shows each crate's features, but doesn't tell a crate that build scripts and macros use from the same
+//! crate in the program. So these tests also compare cargo's plans for two commands.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::hash::{DefaultHasher, Hash as _, Hasher as _};
@@ -102,24 +102,51 @@ fn assert_shared(part: &str, whole: &str, except: &[&str]) {
     );
 }
 
+/// Returns a line for each crate that these arguments of cargo compile, with its features.
+fn crates(args: &str) -> BTreeSet<String> {
+    let mut cargo = Command::new(env!("CARGO"));
+    cargo.args(["tree", "--locked", "--prefix", "none", "--format", "{p} [{f}]"]).args(args.split_whitespace());
+    cargo.current_dir(project_root());
+    let output = cargo.output().expect("cargo runs");
+    assert!(output.status.success(), "{}", String::from_utf8_lossy(&output.stderr));
+    String::from_utf8_lossy(&output.stdout).lines().map(|line| line.trim_end_matches(" (*)").to_owned()).collect()
+}
+
+/// Asserts that all crates of `part`, third-party ones too, have the same features in `whole`, except for the named ones.
+#[track_caller]
+fn assert_same_features(part: &str, whole: &str, except: &str) {
+    let (alone, together) = (crates(&format!("{part} --edges no-dev")), crates(whole));
+    let is_excepted = |line: &str| except.split(' ').any(|name| line.starts_with(&format!("{name} ")));
+    let different: Vec<_> = alone.difference(&together).filter(|line| !is_excepted(line)).collect();
+    assert!(
+        different.is_empty(),
+        "`cargo tree {whole}` turns on more features than `{part}`. Add them to src/tools/workspace-hack: {different:#?}"
+    );
+}
+
 #[test]
 fn serve_shares_its_build_with_the_tests() {
     assert_shared(SERVE, "test --no-default-features", &[]);
     // These two have the feature `finish`.
     assert_shared(SERVE, "test", &["cutset", "site-generator"]);
+    // Its Pagefind turns on more of clap, which only `cutset` uses.
+    assert_same_features("--package cutset --no-default-features", "", "cutset site-generator clap clap_builder");
 }
 
 #[test]
 fn the_programs_share_their_builds_with_the_tests() {
+    assert_same_features("--package cutset", "", "");
     assert_shared("build --package cutset", "test", &[]);
     assert_shared("build --package cutset", "test --package cutset --package site-generator", &[]);
     let reader = "--target wasm32-unknown-unknown --package file-reader";
+    assert_same_features(reader, &format!("{reader} --package wasm-tests"), "");
     assert_shared(&format!("build {reader}"), &format!("build {reader} --package wasm-tests --all-targets"), &[]);
 }
 
 #[test]
 fn testing_one_package_does_not_compile_the_crates_below_it_again() {
     for package in ["protocol-raft", "protocol-gossip", "check", "labs", "course", "viz --features ssr"] {
+        assert_same_features(&format!("--package {package}"), "", "");
         assert_shared(&format!("test --package {package}"), "test", &[]);
     }
 }
