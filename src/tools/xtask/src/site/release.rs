@@ -115,10 +115,8 @@ pub(crate) fn compile_wasm(
 
 /// Puts the compiled app and the static files into `out_dir`.
 fn run_trunk(project: &Project, app: &AppBuild, out_dir: &Path) -> Result<()> {
-    let mut trunk = project.command(tools::TRUNK.pinned.program);
+    let mut trunk = tools::trunk_command(project);
     app.set_env(&mut trunk);
-    // Trunk rejects the usual `NO_COLOR=1`.
-    trunk.env_remove("NO_COLOR");
     // Offline, it has to use our pinned tools instead of downloading others.
     trunk.env("TRUNK_OFFLINE", "true").env("TRUNK_SKIP_VERSION_CHECK", "true");
     // Turn the hooks in `Trunk.toml` into no-ops. We do their work here, and they would inherit the app's compiler flags.

@@ -86,9 +86,7 @@ pub(super) fn build_with_trunk(project: &Project) -> Result<PathBuf> {
     tools::TRUNK.ensure_installed(project)?;
     tools::WASM_BINDGEN.ensure_installed(project)?;
     let site_dir = project.target_dir().join("tested-trunk");
-    let mut trunk = project.command(tools::TRUNK.pinned.program);
-    // Trunk rejects the usual `NO_COLOR=1`.
-    shell::run_quietly(trunk.env_remove("NO_COLOR").args(["build", "--dist"]).arg(&site_dir))?;
+    shell::run_quietly(tools::trunk_command(project).args(["build", "--dist"]).arg(&site_dir))?;
     Ok(site_dir)
 }
 
