@@ -6,3 +6,4 @@
 #
 # GitHub compresses the files itself, and lets browsers keep all of them for ten minutes.
 # It ignores _headers. The pages carry their own security policy, but any site can show them in a frame.
+# Each run replaces the whole site, so frames of earlier editions are not kept (see README.txt).
