@@ -189,6 +189,8 @@ addEventListener('pagehide', () => {
   }
 });
 
+addEventListener('run-link', ({ target, detail }) => { if (target.matches('[data-mounted][data-complete]')) detail.link = glued.run_link(target); });
+
 // Whatever has the WebAssembly that labs need has observers, too.
 const near = new IntersectionObserver(entries => {
   for (const { isIntersecting, target } of entries) {

@@ -156,10 +156,10 @@ stylesheet = "theme.css"\nlessons = ["our-database", "huge"]`,
   });
 
   await t.test('prints the text after an open question, but not its speaker notes', async () => {
-    await page.locator('.speaker[data-later]').waitFor({ state: 'attached' });
+    await page.locator('[data-veiled] .speaker').waitFor({ state: 'attached' });
     await page.emulateMedia({ media: 'print' });
-    assert.equal(await style(page, 'p[data-later]', 'display'), 'block');
-    assert.equal(await style(page, '.speaker[data-later]', 'display'), 'none');
+    assert.notEqual(await style(page, '[data-veiled] > p:not(.veil-hint)', 'color'), 'rgba(0, 0, 0, 0)');
+    assert.equal(await style(page, '[data-veiled] .speaker', 'display'), 'none');
     await page.emulateMedia({ media: 'screen' });
   });
 

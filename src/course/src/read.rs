@@ -12,7 +12,7 @@ use crate::resolve::catalog::{Catalog, ListedLesson};
 use crate::resolve::index::CourseIndex;
 use crate::resolve::links::PageLinks;
 use crate::types::routes::{Route, Symptom};
-use crate::types::{Course, FrozenLabs, Home, Lesson, Part, Repair, Term, Workshops};
+use crate::types::{Course, FrozenLabs, Home, Lesson, Origin, Part, Repair, Term, Workshops};
 use crate::{checks, parse, resolve};
 
 impl Course {
@@ -53,10 +53,10 @@ fn read_course(folder: &Folder<'_>, cache: &mut ReadCache) -> Option<Course> {
     // Pages are independent of each other.
     let home = reader.read_home();
     let parts = catalog.to_parts(|listed| reader.read_lesson(listed));
-    let frozen_labs = reader.read_frozen_labs();
 
     // These refer to the lessons and their sections.
     let lessons: Vec<&Lesson> = parts.iter().flat_map(Part::lessons).collect();
+    let frozen_labs = reader.read_frozen_labs(home.as_ref(), &lessons);
     let repairs = reader.read_repairs();
     reader.index.repair_ids = repairs.iter().map(|repair| repair.id.clone()).collect();
     let workshops = reader.read_workshops(&lessons);
@@ -164,9 +164,12 @@ impl Reader<'_> {
         workshops
     }
 
-    fn read_frozen_labs(&mut self) -> Vec<FrozenLabs> {
+    fn read_frozen_labs(&mut self, home: Option<&Home>, lessons: &[&Lesson]) -> Vec<FrozenLabs> {
+        let pages = lessons.iter().map(|lesson| (lesson.id.as_str(), &lesson.page));
+        let pages = pages.chain(home.map(|home| (Home::ID, &home.page)));
+        let is_stock_page = |id: &str| pages.clone().any(|(own_id, page)| own_id == id && page.origin == Origin::Stock);
         let mut frozen_labs = Vec::new();
-        for frozen in self.folder.frozen_files() {
+        for frozen in self.folder.frozen_files(is_stock_page) {
             if !self.index.is_omitted(&frozen.lesson)
                 && let Some(file) = self.folder.load(&frozen.path)
             {

@@ -1,21 +1,31 @@
+// @ts-check
+// Challenges: records the ones that a lab reports as passed, and lifts the veil from their solutions.
 import { stable } from './common.js';
 import { progress } from './progress.js';
+import { attachVeil } from './veil.js';
 
-// Challenges: the lab says when it is passed, and the text that tells its solution unfolds.
-for (const section of document.querySelectorAll('[data-challenge]')) {
-  const key = stable(section.dataset.challenge);
-  const mark = section.querySelector('[data-was-passed]');
-  const pass = () => {
-    if (mark) mark.hidden = false;
-    document.querySelector(`[data-debrief="${section.dataset.challenge}"]`)?.setAttribute('open', '');
+/** @param {HTMLElement} section */
+const watchChallenge = (section) => {
+  const id = section.dataset.challenge ?? '';
+  const plate = () => document.getElementById(id);
+  const veil = attachVeil(id, { prompt: section.querySelector('h3') ?? section, isLeft: () => false });
+  // A reader who has begun to solve it has to ask for the solution.
+  for (const part of [section, plate()]) part?.addEventListener('click', () => veil?.hold());
+
+  const showPassed = () => {
+    section.querySelector('[data-was-passed]')?.removeAttribute('hidden');
+    veil?.lift();
   };
-  if (progress.get('passed', key)) pass();
+  if (progress.get('passed', stable(id))) showPassed();
   const verdict = section.querySelector('[data-part="verdict"]');
-  if (!verdict) continue;
+  if (!verdict) return;
   new MutationObserver(() => {
     // A run that the presenter has sent is not the reader's.
-    if (!verdict.querySelector('[data-passed]') || document.querySelector(`[data-presenters][id="${section.dataset.challenge}"]`)) return;
-    progress.put('passed', key, true);
-    pass();
+    if (!verdict.querySelector('[data-passed]') || plate()?.hasAttribute('data-presenters')) return;
+    progress.put('passed', stable(id), true);
+    showPassed();
   }).observe(verdict, { childList: true, subtree: true });
-}
+};
+
+for (const section of document.querySelectorAll('[data-challenge]'))
+  watchChallenge(/** @type {HTMLElement} */ (section));

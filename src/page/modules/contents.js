@@ -1,5 +1,5 @@
 // The page's own contents: the last heading above the middle of the window is where the reader is.
-const contents = [...document.querySelectorAll('.toc a')].map(link => [link, document.getElementById(decodeURIComponent(link.hash.slice(1)))]);
+const contents = [...document.querySelectorAll('.toc a[href^="#"]')].map(link => [link, document.getElementById(decodeURIComponent(link.hash.slice(1)))]);
 if (contents.length > 0 && 'IntersectionObserver' in window) {
   const above = new Set();
   const observer = new IntersectionObserver(entries => {

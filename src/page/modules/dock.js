@@ -70,8 +70,7 @@ const dockFor = (plate, pressed) => {
     return false;
   }
   uncover(pressed);
-  // A question hides its button once it is answered.
-  Object.assign(docked, { pressed: pressed.closest('.predict') ?? pressed, isBelow: box(place).top > box(pressed).top, scrolled: scrollY });
+  Object.assign(docked, { pressed, isBelow: box(place).top > box(pressed).top, scrolled: scrollY });
   docked.covered.push(...otherLabsInSight(plate));
   for (const one of docked.covered) one.classList.add('is-covered');
   return true;

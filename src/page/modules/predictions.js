@@ -1,88 +1,204 @@
+// @ts-check
+// A lesson's questions. One is settled when its lab reaches the answer (`data-met`), or when its veil lifts.
+//
+// Its lab listens to the events `settled`, `unsettled` and `reopened`, and follows the last question with `data-passed`.
 import { stable } from './common.js';
 import { progress } from './progress.js';
+import { attachVeil } from './veil.js';
+import { goToAnswer, isInSight, showVerdictBar } from './verdict-bar.js';
 
-// Predict first: the text that gives the answer away follows when the lab has
-// played past it (the lab says so by `data-met`), or when the reader would rather read on.
-// From the last to the first: where the text stops for a later question is a part of what an earlier one holds back.
-for (const form of [...document.querySelectorAll('.predict[id]')].reverse()) {
-  const recall = document.querySelector(`.recall[data-predict="${form.id}"]`);
-  const inputs = [...form.querySelectorAll('input')];
-  const chosen = () => inputs.find(input => input.checked)?.value ?? '';
-  const region = form.closest('.beside');
-  const after = region?.querySelector('.is-after');
-  const later = [];
-  for (let next = form.nextElementSibling; next; next = next.nextElementSibling) if (next !== recall) later.push(next);
-  if (after && !after.contains(form)) later.push(...after.children);
-  const waits = document.createElement('p');
-  waits.className = 'text-waits';
-  // A setting under the picture may hint at the answer, so it waits for the guess.
-  const hints = after?.contains(form) ? [] : [...region?.querySelectorAll('.row [data-key]') ?? []].map(one => one.parentElement);
-  const hold = held => { for (const one of hints) one.classList.toggle('is-held', held); };
-  hold(true);
-  form.addEventListener('change', () => hold(false));
-  const settle = choice => {
-    hold(false);
-    form.dataset.state = choice ? 'kept' : 'skipped';
-    // In a run that the reader has changed, something else may have happened.
-    const outcome = form.dataset.met === 'changed' ? 'the lesson’s answer' : 'what happened';
-    for (const input of inputs) {
-      input.checked = input.value === choice;
-      input.disabled = true;
-      const notes = [input.value === choice && 'your guess', input.value === recall?.dataset.answer && outcome];
-      input.parentElement.querySelector('[data-note]').textContent = notes.filter(Boolean).join(', ');
-      input.parentElement.classList.toggle('is-so', input.value === recall?.dataset.answer);
+/**
+ * @param {string | undefined} guess The letter that the reader chose.
+ * @param {string | undefined} answer
+ * @param {boolean} isRunChanged Something else may have happened in a run that the reader has changed.
+ */
+const verdictOn = (guess, answer, isRunChanged) => {
+  if (!answer) return '';
+  if (!guess) return `The answer is ${answer}.`;
+  if (guess === answer)
+    return `You guessed ${guess}, ${isRunChanged ? 'the lesson’s answer' : 'and that’s what happened'}.`;
+  return `You guessed ${guess}; ${isRunChanged ? 'the lesson’s answer is' : 'it was'} ${answer}.`;
+};
+
+class Question {
+  /** @param {HTMLElement} form */
+  constructor(form) {
+    this.form = form;
+    this.key = stable(form.id);
+    this.inputs = [...form.querySelectorAll('input')];
+    this.status = /** @type {HTMLElement} */ (form.querySelector('output'));
+    this.plate = document.getElementById(form.dataset.evidence ?? '');
+    /** Whether the reader has played or touched the lab, and so may have left the question to look at it. */
+    this.isBusy = false;
+    const play = /** @type {HTMLElement} */ (form.querySelector('.is-main'));
+    this.veil = attachVeil(form.id, {
+      prompt: /** @type {HTMLElement} */ (form.querySelector('legend')),
+      isLeft: (edge) =>
+        !this.isBusy && !this.guess() && !this.isLinkedTo() && play.getBoundingClientRect().bottom < edge,
+      onLift: (how) => this.pass(how),
+      onReturn: () => this.reopen('unsettled'),
+    });
+    this.answerHead = this.veil?.element.querySelector('[data-yours]') ?? null;
+    const answer = this.veil?.element.querySelector('[data-answer]')?.getAttribute('data-answer');
+    this.answer = this.inputs.find((input) => input.value === answer);
+    this.openTexts = { status: this.status.textContent, answerHead: this.answerHead?.textContent ?? '' };
+  }
+
+  guess() {
+    return this.inputs.find((input) => input.checked);
+  }
+
+  /** Whether the page's address leads to the lab, which on a phone is past the question. */
+  isLinkedTo() {
+    return location.hash
+      .slice(1)
+      .split(/[=&;]/)
+      .includes(this.plate?.id ?? '#');
+  }
+
+  /** Shows the question as it was left on an earlier visit, or else as open. */
+  restore() {
+    const stored = progress.get('predicted', this.key);
+    if (stored === undefined) return this.reopen();
+    for (const input of this.inputs) input.checked = input.value === stored;
+    this.status.setAttribute('aria-live', 'off');
+    this.veil?.lift();
+    this.showVerdict();
+  }
+
+  listen() {
+    const { form, plate } = this;
+    new MutationObserver(() => form.hasAttribute('data-met') && this.settle()).observe(form, {
+      attributeFilter: ['data-met'],
+    });
+    plate?.addEventListener('click', () => (this.isBusy = true));
+    form.addEventListener('click', ({ target }) => {
+      form.removeAttribute('data-unread');
+      const button = target instanceof Element && target.closest('button');
+      if (!button) return;
+      if (button.value === 'again') return this.askAgain();
+      this.isBusy = true;
+      if (button.value === 'keep') this.keep(button);
+      else if (!form.dataset.state) this.status.textContent = 'Watch the lab.';
+    });
+  }
+
+  /** Settles a question that no playback answers, but an attack or a history's verdicts. @param {HTMLElement} button */
+  keep(button) {
+    const { plate, veil } = this;
+    const isAttack = button.dataset.do === 'attack';
+    this.openVerdictsOfHistory();
+    plate?.querySelector('.board-judge')?.scrollIntoView({ block: 'nearest' });
+    this.settle(isAttack);
+    if (!isAttack || !plate || !veil) return;
+    new MutationObserver((_, observer) => {
+      if (plate.hasAttribute('data-closer')) return;
+      observer.disconnect();
+      goToAnswer(veil.element, plate);
+    }).observe(plate, { attributeFilter: ['data-closer'] });
+  }
+
+  /** @param {'press' | 'scroll'} how */
+  pass(how) {
+    const { form } = this;
+    if (!form.dataset.state && (how === 'press' || this.guess())) return this.settle();
+    // Scrolling past is no guess, so it is neither stored nor announced.
+    if (!form.dataset.state) {
+      this.status.setAttribute('aria-live', 'off');
+      this.showVerdict();
     }
-    form.querySelector('.predict-do').hidden = true;
-    // `data-later` counts the open questions that a piece of text waits for.
-    for (const one of waits.isConnected ? later : []) if (--one.dataset.later === 0) one.removeAttribute('data-later');
-    waits.remove();
-    if (recall) { recall.open = true; recall.removeAttribute('data-wait'); }
-    // On a phone the lab stands between the choices and the answer.
-    const yours = choice && recall?.querySelector('[data-yours]');
-    if (yours) Object.assign(yours, { hidden: false, textContent: `You guessed ${inputs.find(input => input.checked).dataset.letter}, ${choice === recall.dataset.answer ? 'and that is' : 'but that is not'} ${outcome}.` });
-    document.querySelector(`[data-asked="${form.id}"]`)?.setAttribute('open', '');
-  };
-  const kept = progress.get('predicted', stable(form.id));
-  if (kept !== undefined) { settle(inputs.some(input => input.value === kept) ? kept : ''); continue; }
-  const end = choice => {
-    if (form.dataset.state) return;
-    progress.put('predicted', stable(form.id), choice);
-    settle(choice);
+    form.setAttribute('data-passed', '');
     form.dispatchEvent(new Event('settled'));
-  };
-  // Where the text stops, it says why. On a phone the lab stands between the question and that place.
-  const readOn = document.createElement('button');
-  Object.assign(readOn, { className: 'btn is-quiet', type: 'button', textContent: 'Read on without playing' });
-  readOn.addEventListener('click', () => end(''));
-  waits.append('The text continues once you have seen the answer. ', readOn);
-  if (after && !after.contains(form)) after.prepend(waits); else later[0]?.before(waits);
-  const lands = () => later.some(one => one.querySelector(':target') || one.matches(':target'));
-  for (const one of later) one.dataset.later = Number(one.dataset.later ?? 0) + 1;
-  form.toggleAttribute('data-unread', Boolean(after?.contains(form)));
-  if (recall) recall.dataset.wait = '';
-  if (lands()) end('');
-  addEventListener('hashchange', () => {
-    const { hash } = location;
-    const target = hash.length > 1 && document.getElementById(decodeURIComponent(hash.slice(1)));
-    if (!target || !later.some(one => one.contains(target))) return;
-    end('');
-    target.scrollIntoView();
-  });
-  document.addEventListener('reveal', ({ target }) => { if (later.some(one => one.contains(target))) end(''); });
-  addEventListener('pageshow', () => inputs.find(input => input.checked)?.click());   // the browser has kept the choice
-  new MutationObserver(() => {
-    const focused = form.contains(document.activeElement);
-    end(chosen());
-    if (focused) form.focus({ preventScroll: true });   // its button is gone: the answer comes next
-  }).observe(form, { attributeFilter: ['data-met'] });
-  form.addEventListener('click', event => {
-    form.removeAttribute('data-unread');
-    if (event.target.closest('[data-do="play-on"]')) form.querySelector('output').textContent = 'Watch the lab. The answer appears when the run reaches it.';
-    const button = event.target.closest('button[value]');
-    if (!button) return;
-    if (button.value === 'keep' && !chosen()) { form.querySelector('output').textContent = 'Choose one first, or read on.'; return; }
-    end(button.value === 'keep' ? chosen() : '');
-    form.focus({ preventScroll: true });
-    if (button.value === 'keep') region?.querySelector('.board-judge')?.scrollIntoView({ block: 'nearest' });
-  });
+  }
+
+  /** Stores the guess, or that there was none, and gives the verdict. @param {boolean} [isAboutToBeCovered] */
+  settle(isAboutToBeCovered = false) {
+    const { form, plate, veil } = this;
+    if (form.dataset.state) return;
+    progress.put('predicted', this.key, this.guess()?.value ?? '');
+    veil?.lift();
+    const verdict = this.showVerdict();
+    const isSeen = !isAboutToBeCovered && (isInSight(this.status) || isInSight(this.answerHead));
+    if (this.guess() && !isSeen && veil && plate) showVerdictBar(verdict, veil.element, plate);
+    form.setAttribute('data-passed', '');
+    form.dispatchEvent(new Event('settled'));
+  }
+
+  /** Marks the guess and the answer, and returns the verdict. */
+  showVerdict() {
+    const { form, answer, answerHead } = this;
+    const guess = this.guess();
+    const isRunChanged = form.dataset.met === 'changed';
+    const hadFocus = this.inputs.some((input) => input === document.activeElement);
+    form.dataset.state = guess ? 'kept' : 'skipped';
+    for (const input of this.inputs) {
+      const outcome = isRunChanged ? 'the lesson’s answer' : 'what happened';
+      this.mark(input, true, [input === guess && 'your guess', input === answer && outcome].filter(Boolean).join(', '));
+    }
+    if (hadFocus) form.focus({ preventScroll: true });
+    this.openVerdictsOfHistory();
+    const verdict = verdictOn(guess?.dataset.letter, answer?.dataset.letter, isRunChanged);
+    // A listener can't glance at the choices to see what the letter stands for.
+    const spoken = Object.assign(document.createElement('span'), { className: 'vh' });
+    spoken.textContent = ` ${answer?.parentElement?.querySelector('span')?.textContent ?? ''}`;
+    this.status.replaceChildren(verdict, spoken);
+    if (guess && answerHead) answerHead.textContent = verdict;
+    return verdict;
+  }
+
+  /** @param {HTMLInputElement} input @param {boolean} isSettled @param {string} note */
+  mark(input, isSettled, note) {
+    input.disabled = isSettled;
+    input.parentElement?.classList.toggle('is-so', isSettled && input === this.answer);
+    input.parentElement?.querySelector('[data-note]')?.replaceChildren(note);
+  }
+
+  openVerdictsOfHistory(isOpen = true) {
+    this.plate?.querySelector(`[data-asked="${this.form.id}"]`)?.toggleAttribute('open', isOpen);
+  }
+
+  /** @param {'unsettled' | 'reopened'} [event] The second also takes back the reader's changes to the lab. */
+  reopen(event) {
+    const { form, plate } = this;
+    for (const name of ['data-state', 'data-met', 'data-passed']) form.removeAttribute(name);
+    // A lab that is left playing must not answer a question further down the page.
+    const isAfterLab = Boolean(form.closest('.is-after'));
+    form.toggleAttribute('data-unread', isAfterLab);
+    for (const input of this.inputs) this.mark(input, false, '');
+    if (!event) return;
+    this.status.textContent = this.openTexts.status;
+    this.status.removeAttribute('aria-live');
+    this.answerHead?.replaceChildren(this.openTexts.answerHead);
+    this.openVerdictsOfHistory(false);
+    form.dispatchEvent(new Event(event));
+    if (event === 'reopened' && !isAfterLab) plate?.removeAttribute('data-awake');
+  }
+
+  /** Forgets the guess. */
+  forget() {
+    progress.remove('predicted', this.key);
+    for (const input of this.inputs) input.checked = false;
+    this.isBusy = false;
+    this.veil?.lower();
+    this.reopen('reopened');
+  }
+
+  askAgain() {
+    this.form.scrollIntoView({ block: 'nearest', behavior: 'instant' });
+    this.forget();
+    this.form.focus({ preventScroll: true });
+  }
 }
+
+// The page with the whole course has the questions without their buttons.
+const forms = /** @type {NodeListOf<HTMLElement>} */ (document.querySelectorAll('body:not(.whole) .predict[id]'));
+const questions = [...forms].map((form) => new Question(form));
+for (const question of questions) {
+  question.restore();
+  question.listen();
+}
+
+document.querySelector('[data-ask-all]')?.addEventListener('click', () => {
+  for (const question of questions.slice(1).reverse()) question.forget();
+  questions[0].askAgain();
+});

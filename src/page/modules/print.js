@@ -4,9 +4,9 @@ document.addEventListener('click', ({ target }) => { if (target.closest?.('[data
 let shut = [];
 let folded = [];   // what stands beside a live lab: its words
 addEventListener('beforeprint', () => {
-  shut = [...document.querySelectorAll(':is(.aims, .recall, .hint details, .html-block details, li > details:not([class]), .alt, .board-judge):not([open])')];
+  shut = [...document.querySelectorAll(':is(.aims, details.recall, .hint details, .html-block details, li > details:not([class]), .alt, .board-judge):not([open])')];
   for (const one of shut) one.open = true;
-  folded = [...document.querySelectorAll(':is(.closer, [data-sheet="words"], [data-later])')].filter(one => one.hidden);
+  folded = [...document.querySelectorAll(':is(.closer, [data-sheet="words"])')].filter(one => one.hidden);
   for (const one of folded) one.hidden = false;
 });
 addEventListener('afterprint', () => {

@@ -1,5 +1,7 @@
+import { bookmarks } from './bookmarks.js';
 import { showRead } from './lessons-read.js';
 import { BROUGHT_MAX, progress } from './progress.js';
+import { offerOnHomePage } from './resume.js';
 
 // What is kept: taken away, brought back, erased.
 const kept = document.querySelector('[data-progress]');
@@ -10,10 +12,13 @@ if (kept) {
     const { read, predicted, passed } = progress.count();
     const scripts = Object.keys(progress.load().scripts ?? {}).filter(key => !key.includes('/')).length;
     const none = read + predicted + passed + scripts === 0;
+    const hasPlace = bookmarks.lastLesson() !== '' || Object.keys(progress.load().predicted).length > 0;
     kept.querySelector('[data-progress-count]').textContent = none
-      ? 'Nothing is kept yet.'
+      ? hasPlace ? 'Only your place is kept so far.' : 'Nothing is kept yet.'
       : `${plural(read, 'lesson')} read, ${plural(predicted, 'prediction')} made, ${plural(passed, 'challenge')} passed${scripts ? `, ${plural(scripts, 'script')} written` : ''}.`;
-    for (const button of kept.querySelectorAll('[data-progress-do="save"], [data-progress-do="erase"]')) button.disabled = none;
+    kept.querySelector('[data-progress-do="save"]').disabled = none;
+    kept.querySelector('[data-progress-do="erase"]').disabled = none && !hasPlace;
+    kept.querySelector('[data-progress-safari]').hidden = none || !('GestureEvent' in window) || navigator.standalone;
     showRead();
   };
   const sure = on => {
@@ -34,7 +39,7 @@ if (kept) {
     load() { say(''); file.click(); },
     erase: () => { sure(true); say(''); },
     keep: () => sure(false),
-    gone() { progress.erase(); sure(false); show(); say('Erased.'); },
+    gone() { progress.erase(); bookmarks.erase(); offerOnHomePage(); sure(false); show(); say('Erased.'); },
   };
   kept.addEventListener('click', event => {
     const button = event.target.closest('[data-progress-do]');

@@ -37,24 +37,24 @@ const parse = text => {
   return clean;
 };
 /** The projector's window starts afresh with each page, and keeps nothing: a rehearsal leaves no trace. */
-const isShown = () => Reflect.get(globalThis, 'name') === 'cutset-room';
+export const isProjectorWindow = () => Reflect.get(globalThis, 'name') === 'cutset-room';
 
 /** The course's path on its origin. The page's script is at the top of the site. */
-const base = new URL('.', /** @type {HTMLScriptElement | undefined} */ (globalThis.document?.currentScript)?.src || 'file:///').pathname;
+export const coursePath = new URL('.', /** @type {HTMLScriptElement | undefined} */ (globalThis.document?.currentScript)?.src || 'file:///').pathname;
 /** The key of a course at the origin's root. Released sites also use it for every other course, so its record can be anybody's. */
 const ROOT_KEY = 'progress';
 /** That record before the root's course first changed it. Each other course starts from it. */
 const SHARED_KEY = 'progress.shared';
-const ownKey = base === '/' ? ROOT_KEY : `${ROOT_KEY} ${base}`;
+const ownKey = coursePath === '/' ? ROOT_KEY : `${ROOT_KEY} ${coursePath}`;
 const inherited = () => ownKey === ROOT_KEY ? null : store.get(SHARED_KEY) ?? store.get(ROOT_KEY);
 /** @param {string | null} text */
 const write = text => {
   if (ownKey === ROOT_KEY && store.get(SHARED_KEY) === null) store.set(SHARED_KEY, store.get(ROOT_KEY) ?? '');
   return store.set(ownKey, text);
 };
-const load = () => (!isShown() && parse(store.get(ownKey) ?? inherited() ?? '')) || empty();
+const load = () => (!isProjectorWindow() && parse(store.get(ownKey) ?? inherited() ?? '')) || empty();
 /** @param {Progress} all */
-const save = all => !isShown() && write(JSON.stringify(all));
+const save = all => !isProjectorWindow() && write(JSON.stringify(all));
 /** Adds to a repair's earlier versions. @param {Record<string, string>} scripts @param {string} key @param {string} text */
 const keepAsEarlier = (scripts, key, text) => {
   const earlier = `${key.split('/')[0]}/earlier`;
@@ -70,6 +70,13 @@ export const progress = {
     const all = load();   // another tab may have written since
     if (!name.test(key) || all[kind][key] === value) return;
     all[kind][key] = value;
+    save(all);
+  },
+  /** @param {Kind} kind @param {string} key */
+  remove(kind, key) {
+    const all = load();
+    if (!Object.hasOwn(all[kind], key)) return;
+    delete all[kind][key];
     save(all);
   },
   /** @param {string} key */
@@ -96,5 +103,6 @@ export const progress = {
     return JSON.stringify(all).length <= BROUGHT_MAX && save(all);
   },
   erase: () => write(inherited() ? '' : null),
-  count: () => { const all = load(); return Object.fromEntries(kinds.map(kind => [kind, Object.keys(all[kind]).length])); },
+  /** A question that was skipped is stored with an empty guess, which is no prediction. */
+  count: () => { const all = load(); return Object.fromEntries(kinds.map(kind => [kind, Object.values(all[kind]).filter(Boolean).length])); },
 };

@@ -67,12 +67,11 @@ const words = () => {
   if (room?.ask && !follower.is() && !peeks()) return [bold(room.said ? 'The answers are in.' : 'Question for everyone')];
   if (room?.run && !follower.is() && room.run.page !== page) return [bold('The presenter has sent a run.'), ' Follow to see it.'];
   if (room?.unseated) return [bold('The room can’t count this page.'), ' Tell the presenter.'];
-  const place = room?.place;
-  const where = place && [place.number || place.title, place.number !== '' && make('span', { class: 'room-more' }, `, ${place.title}`)];
-  if (follower.is()) return [bold('Following the room'), ...where ? [' at ', ...where] : ['. It hasn’t started yet.']];
+  const where = room?.place && `“${room.place.title}”`;
+  if (follower.is()) return [bold('Following the room'), where ? ` at ${where}` : '. It hasn’t started yet.'];
   if (!where) return [bold('You’re in the room.'), ' It hasn’t started yet.'];
   if (asked.late() && !room?.ask) return ['The room has moved on. Your answer is kept here.'];
-  return [follower.has() && bold('On your own. '), 'The room is at ', ...where];
+  return [follower.has() && bold('On your own. '), `The room is at ${where}`];
 };
 
 /** A follower is where the room is; a run that was sent takes it to its lab, until the room moves. @param {Room} room */

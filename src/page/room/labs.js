@@ -30,9 +30,8 @@ const showLabBeside = heading => {
   if (hidden > 1 && spare > 0) scrollBy({ top: -Math.min(hidden, spare), behavior: 'instant' });
 };
 
-/** Brings a place of the page to the top, even one that waits for an answer. @param {Element} place */
+/** Brings a place of the page to the top. @param {Element} place */
 export const goTo = place => {
-  place.dispatchEvent(new Event('reveal', { bubbles: true }));
   place.scrollIntoView({ behavior: 'instant' });
   if (place.matches('h2')) showLabBeside(place);
 };

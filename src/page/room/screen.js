@@ -40,7 +40,7 @@ const section = () => {
   if (tried && plate === tried.plate) return tried.id;
   if (plate) return headings.findLast(heading => heading.compareDocumentPosition(plate) & Node.DOCUMENT_POSITION_FOLLOWING)?.id ?? 'text';
   if (asked?.y === scrollY) return asked.id;
-  return headings.findLast(heading => heading.offsetParent && heading.getBoundingClientRect().top < innerHeight / 2)?.id ?? 'text';
+  return headings.findLast(heading => heading.getBoundingClientRect().top < innerHeight / 2)?.id ?? 'text';
 };
 const filling = () => all('.plate.is-filling, .plate:fullscreen')[0];
 
@@ -56,8 +56,7 @@ const inSight = () => {
 /** @param {string} id @returns {import('./state.js').Place} */
 const placeOf = id => {
   const heading = headings.find(one => one.id === id) ?? all('h1')[0];
-  const number = heading?.querySelector('.no')?.textContent ?? '';
-  return { page, anchor: tried && filling() === tried.plate ? tried.anchor : filling()?.id ?? id, number, title: heading?.textContent?.replace(number, '').trim() ?? '' };
+  return { page, anchor: tried && filling() === tried.plate ? tried.anchor : filling()?.id ?? id, title: heading?.textContent?.trim() ?? '' };
 };
 
 /** @type {HTMLElement | undefined} */
@@ -137,13 +136,12 @@ const reveal = async id => {
   const form = all('.predict').find(one => one.id === id);
   const plate = form && plateOf(form.dataset.evidence ?? '');
   if (!form || !plate) return;
-  form.dispatchEvent(new Event('reveal', { bubbles: true }));
   stage(plate, answers);
   drawAnswers();
   const us = form.dataset.asks;
   if (!us) return form.setAttribute('data-met', '');
   if (!await lives(plate)) return;
-  // A lab stops for each question that is open and has been read, and for each only once.
+  // A lab stops for each question that is open and has been read.
   for (const other of all('.predict')) if (other.dataset.evidence === plate.id) other.dataset.unread = '';
   await restart(plate);
   revisit(plate, us);
@@ -271,9 +269,7 @@ const update = () => {
 };
 onChange(update);
 if (self.get().back && !resets) {
-  // A section that waits for an answer stays shut.
-  const before = headings.slice(0, headings.findIndex(({ id }) => id === self.get().back) + 1);
-  visit(before.findLast(heading => heading.offsetParent)?.id ?? 'text');
+  visit(self.get().back);
   note({ back: '', did: self.get().began });
 }
 update();

@@ -3,7 +3,7 @@
 
 /** @typedef {{ path: string, alt: string, class: string }} Picture */
 /** @typedef {string | Picture | { tag: string, words: Words[] }} Words A lesson's text with its emphasis and pictures, and nothing else of HTML. */
-/** @typedef {{ page: string, anchor: string, number: string, title: string }} Place */
+/** @typedef {{ page: string, anchor: string, title: string }} Place */
 /** @typedef {{ id: string, round: number, again: boolean, choices: number, setting?: Words[], question: Words[], options: Words[][] }} Ask `id` is `LESSON/QUESTION`. */
 /** @typedef {{ id: string, counts: number[], before?: number[], answer?: number, because?: Words[] }} Said `answer` and `because` come once the run has shown it. */
 /** @typedef {{ sent: number, page: string, plate: string, code: string }} Run */

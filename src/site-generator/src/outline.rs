@@ -16,7 +16,7 @@ pub(crate) struct Item {
     pub(crate) kind: Kind,
     /// The element's id on the lesson's page.
     pub(crate) anchor: String,
-    /// Such as `14.1`, `14·2` or `14·A`. Empty for the introduction and the closing sections.
+    /// The number of a lab, which its challenge shares, such as `14·2`. Empty for a section.
     pub(crate) number: String,
     /// Plain text. Empty for a challenge.
     pub(crate) title: String,
@@ -29,6 +29,8 @@ pub(crate) enum Kind {
     /// Everything before the first section.
     Introduction,
     Section,
+    /// The takeaways or the sources, which have our titles.
+    Closing,
     /// A lab or a history exercise.
     Figure,
     Challenge,
@@ -48,16 +50,15 @@ impl Item {
     pub(crate) fn link_text(&self) -> String {
         let Self { number, title, .. } = self;
         match self.kind {
-            Kind::Introduction => title.clone(),
-            Kind::Section => format!("{number} {title}").trim_start().to_owned(),
+            Kind::Introduction | Kind::Section | Kind::Closing => title.clone(),
             Kind::Figure => format!("Lab {number}: {title}"),
             Kind::Challenge => format!("Challenge {number}"),
         }
     }
 
-    /// Renders the title in the lesson's language. The closing sections, which have no number, have our titles.
+    /// Renders the title in the lesson's language, unless it is ours.
     pub(crate) fn marked_title(&self, language: Option<&Language>) -> Markup {
-        mark_phrase(language.filter(|_| !self.number.is_empty()), &self.title)
+        mark_phrase(language.filter(|_| self.kind != Kind::Closing), &self.title)
     }
 
     /// Returns the id of the figure that this challenge belongs to, or `None` if this is not a challenge.
@@ -82,12 +83,6 @@ pub(crate) fn items(lesson: &Lesson) -> Vec<Item> {
     builder.items
 }
 
-/// Returns `14·A` for index 0 in lesson 14.
-pub(crate) fn challenge_number(lesson: &Lesson, index: usize) -> String {
-    let letter = ('A'..).nth(index).expect("a lesson has only a few challenges");
-    format!("{}·{letter}", lesson.meta.number)
-}
-
 struct Builder<'a> {
     lesson: &'a Lesson,
     items: Vec<Item>,
@@ -103,14 +98,14 @@ impl Builder<'_> {
             Block::Lab(block) => {
                 let lab = &block.lab;
                 if let Some(challenge) = &lab.challenge {
-                    self.add_challenge(&lab.id, &challenge.goal);
+                    self.add_challenge(&lab.id, &lab.number, &challenge.goal);
                 }
                 self.items.push(Item::new(Kind::Figure, &lab.id, &lab.number, &lab.title, paragraph(&lab.caption)));
             }
             Block::History(block) => {
                 let exercise = &block.exercise;
                 if let Some(challenge) = &exercise.challenge {
-                    self.add_challenge(&exercise.id, &challenge.goal);
+                    self.add_challenge(&exercise.id, &exercise.number, &challenge.goal);
                 }
                 let caption = paragraph(&exercise.caption);
                 self.items.push(Item::new(Kind::Figure, &exercise.id, &exercise.number, &exercise.title, caption));
@@ -136,20 +131,12 @@ impl Builder<'_> {
         for (segment, section) in segments.zip(&mut self.remaining_sections) {
             let body = segment.split_once("</h2>").map_or("", |(_heading, body)| body);
             self.current_section = self.items.len();
-            self.items.push(Item::new(
-                Kind::Section,
-                &section.anchor,
-                &section.number,
-                &section.title,
-                lesson_html(body),
-            ));
+            self.items.push(Item::new(Kind::Section, &section.anchor, "", &section.title, lesson_html(body)));
         }
     }
 
-    fn add_challenge(&mut self, figure_id: &str, goal: &str) {
-        let index = self.items.iter().filter(|item| item.kind == Kind::Challenge).count();
-        let number = challenge_number(self.lesson, index);
-        self.items.push(Item::new(Kind::Challenge, &format!("{figure_id}-challenge"), &number, "", paragraph(goal)));
+    fn add_challenge(&mut self, figure_id: &str, number: &str, goal: &str) {
+        self.items.push(Item::new(Kind::Challenge, &format!("{figure_id}-challenge"), number, "", paragraph(goal)));
     }
 
     /// Adds the takeaways before the optional practice, and the sources after it.
@@ -159,7 +146,7 @@ impl Builder<'_> {
             let content = html! { @for takeaway in &meta.takeaways { p { (lesson_html(takeaway)) } } };
             let practice = self.items.iter().position(|item| item.anchor == Practice::ANCHOR);
             let index = practice.unwrap_or(self.items.len());
-            self.items.insert(index, Item::new(Kind::Section, TAKEAWAYS_ANCHOR, "", TAKEAWAYS_TITLE, content));
+            self.items.insert(index, Item::new(Kind::Closing, TAKEAWAYS_ANCHOR, "", TAKEAWAYS_TITLE, content));
         }
         if !meta.sources.is_empty() {
             let content = html! {
@@ -169,7 +156,7 @@ impl Builder<'_> {
                     }
                 }
             };
-            self.items.push(Item::new(Kind::Section, SOURCES_ANCHOR, "", "Sources", content));
+            self.items.push(Item::new(Kind::Closing, SOURCES_ANCHOR, "", "Sources", content));
         }
     }
 }

@@ -25,6 +25,6 @@ pub use {
     panels::drawings::has_drawings,
     panels::history::{render_history_challenge, render_history_figure},
     playground::poster::{ProtocolPreset, playground_caption, render_playground_poster},
-    ssr::poster::{render_poster, stage_svg_and_description},
+    ssr::poster::{render_poster, render_still, stage_svg_and_description},
     ssr::skeleton::{LessonMarkup, render_shared_templates},
 };

@@ -13,11 +13,25 @@ export async function mount(page, lab) {
   return plate;
 }
 
-/** Brings the lab near the viewport and waits until it is live; what completes it may still be on its way. */
+/**
+ * Brings the lab near the viewport and waits until it is live; what completes it may still be on its way.
+ * It shows all its controls, and scrolling doesn't move it. `asOpened` leaves out both.
+ */
 export async function bringToLife(page, lab) {
   const plate = page.locator(`figure.plate[data-plate="${lab}"]`);
+  await plate.evaluate((root) => {
+    root.setAttribute('data-awake', '');
+    for (const veil of document.querySelectorAll('[data-veiled]')) veil.setAttribute('data-held', '');
+  });
   await plate.scrollIntoViewIfNeeded();
   await plate.and(page.locator('[data-mounted]')).waitFor();
+  return new Plate(page, plate);
+}
+
+/** Waits until a lab near the viewport is live and complete, and does nothing to it or to the page. */
+export async function asOpened(page, lab) {
+  const plate = page.locator(`figure.plate[data-plate="${lab}"]`);
+  await plate.and(page.locator('[data-complete]')).waitFor();
   return new Plate(page, plate);
 }
 

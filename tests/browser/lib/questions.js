@@ -1,8 +1,32 @@
-// The questions in a lesson's text: what follows them unfolds when they are answered, or when the reader would rather read on.
+// The questions in a lesson's text, and the veils over their answers.
 
-/** Reads on without an answer wherever the page asks for one, so that all of its text is there. */
+/** Shows every answer and solution without a guess. It scrolls nothing, and leaves the labs where they are. */
 export async function readOn(page) {
-  const open = page.locator('.predict:not([data-state]) button[value="skip"]:visible');
-  while (await open.count() > 0) await open.first().click();
-  await page.locator('.debrief').evaluateAll((all) => { for (const one of all) one.open = true; });
+  await page.evaluate(() => {
+    for (const form of document.querySelectorAll('.predict')) {
+      for (const type of ['settled', 'unsettled']) {
+        form.addEventListener(type, (event) => event.stopImmediatePropagation(), { capture: true });
+      }
+    }
+    for (const button of document.querySelectorAll('[data-veiled] [data-lift]')) button.click();
+    for (const form of document.querySelectorAll('.predict')) form.removeAttribute('data-passed');
+    for (const plate of document.querySelectorAll('.plate')) plate.setAttribute('data-awake', '');
+    document.activeElement.blur();
+  });
+}
+
+/** Scrolls at once, and waits until the page has reacted. */
+export const scrollBy = (page, top) =>
+  page.evaluate(async (by) => {
+    scrollBy({ top: by, behavior: 'instant' });
+    for (let frames = 0; frames < 2; frames += 1) await new Promise((drawn) => requestAnimationFrame(drawn));
+  }, top);
+
+/** Scrolls until the top of an element is at this y in the window. */
+export const scrollTo = async (locator, y) => scrollBy(locator.page(), (await locator.boundingBox()).y - y);
+
+/** In the page: whether an element is in the window, with nothing over it. */
+export function isInSight(element) {
+  const { left, top, width, height } = element.getBoundingClientRect();
+  return [top + 2, top + height - 2].every((y) => element.contains(document.elementFromPoint(left + width / 2, y)));
 }

@@ -6,6 +6,7 @@ import { after, before, describe, test } from 'node:test';
 import { findings } from '../lib/axe.js';
 import { launch, phone, places, until, visit, wide } from '../lib/browser.js';
 import { outOfSight, rows } from '../lib/layout.js';
+import { readOn } from '../lib/questions.js';
 import { pages, serve } from '../lib/site.js';
 import { mount, tabs } from '../lib/plate.js';
 
@@ -57,8 +58,7 @@ describe('a lab beside its text', () => {
     test(`moves nothing of the page while it plays, ${place}`, async () => {
       const { page, plate, context } = await open('two-leaders', options);
       await plate.root.evaluate((root) => root.closest('.place').scrollIntoView({ behavior: 'instant' }));
-      // The answer unfolds the text that follows, which is meant to.
-      await page.locator('.predict').first().locator('button[value="skip"]').click();
+      await readOn(page);
       await plate.goTo(1_900);
       await page.evaluate(() => {
         window.shifts = [];
@@ -96,7 +96,7 @@ describe('a lab beside its text', () => {
   for (const [width, height] of screens.filter(([wide_]) => wide_ > 977)) {
     test(`stays in sight while its text scrolls, ${width} by ${height}`, async () => {
       const { page, plate, context } = await open('two-leaders', { viewport: { width, height } });
-      await page.locator('.predict').first().locator('button[value="skip"]').click();
+      await readOn(page);
       const far = await plate.root.evaluate((root) => {
         const region = root.closest('.beside');
         region.scrollIntoView({ behavior: 'instant' });

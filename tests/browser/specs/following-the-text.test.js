@@ -23,10 +23,8 @@ describe('following the text', () => {
   for (const { name, options } of sizes.filter(({ theme }) => theme === 'light')) {
     test(`the run stops at the answer, the point unfolds, and "Why?" answers in place, ${name}`, async () => {
       const { page, plate, context } = await open(options, 'what-breaks/slow-dead-or-lost/', 'twice');
-      const [question, point, setting] = [page.locator('#whats-left'), page.locator('.the-point').first(), plate.root.locator('.row [data-key]')];
-      assert.deepEqual([await point.isVisible(), await setting.isVisible()], [false, false], 'nothing hints at the answer');
+      const [question, point] = [page.locator('#whats-left'), page.locator('[data-veil-of="whats-left"]:not([data-veiled]) .the-point')];
       await question.locator('.choice').first().click();
-      assert.ok(await setting.isVisible());
       await plate.speed(5);
       await question.getByRole('button', { name: 'Play, and see' }).click();
       await point.waitFor();
@@ -91,7 +89,7 @@ describe('following the text', () => {
 
   test('a question further down waits for its reader, and so does the text that answers it', async () => {
     const { page, plate, context } = await open({});
-    const [second, answer] = [page.locator('#after-the-heal'), page.getByText('No promise was broken, because')];
+    const [second, answer] = [page.locator('#after-the-heal'), page.locator('[data-veil-of="after-the-heal"]:not([data-veiled])')];
     await plate.goTo(7_000);
     await second.waitFor();
     assert.deepEqual([await second.getAttribute('data-state'), await answer.isVisible()], [null, false]);
@@ -127,10 +125,10 @@ describe('following the text', () => {
     test(`"Why?" answers on the home page too, with the picture in sight at ${options.viewport.width} px`, async () => {
       const { page, context } = await visit(browser, site.at(''), { ...options, reducedMotion: 'reduce' });
       const plate = await mount(page, 'home');
-      await plate.goTo(3_000);
+      await plate.press('first-cut');
       await plate.press('ask-why');
       const steps = plate.root.locator('.why-note li');
-      assert.match(await steps.first().innerText(), /cuts A, B and c1/);
+      assert.match(await steps.first().innerText(), /cut A, B and c1/);
       const inSight = (all) => all.length > 1 && all.map((one) => one.getBoundingClientRect()).every(({ top, bottom }) => top >= 0 && bottom <= innerHeight);
       assert.ok(await plate.root.locator('.stage-svg [data-node]').evaluateAll(inSight), 'every machine');
       assert.ok(await steps.evaluateAll(inSight), 'every cause');

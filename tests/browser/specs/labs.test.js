@@ -57,7 +57,7 @@ describe('in a lab', () => {
     // Through the links from A to B and to C, but not through that to M.
     await stroke(page, toward(toward(A, B, 0.5), C, -0.15), toward(toward(A, M, 0.5), C, 0.25));
     assert.deepEqual(await severed(plate), []);
-    assert.match(await used(), /Used so far: 0/);
+    assert.doesNotMatch(await used(), /Used so far/);
     assert.match(await plate.root.locator('[data-part="now"]').innerText(), /separates nobody/);
     await plate.pressLink('A', 'B');
     assert.deepEqual(await severed(plate), ['A-B']);

@@ -4,14 +4,8 @@ import assert from 'node:assert/strict';
 import { phone } from '../lib/browser.js';
 import { visitEachLesson } from '../lib/each-lesson.js';
 
-/** In the page: whether each element holds its content. Text that waits for an answer is shown while it is measured. */
-const holdTheirContent = (all) => all.map((one) => {
-  const waiting = one.closest('[data-later]');
-  waiting?.style.setProperty('display', 'block');
-  const fits = one.clientWidth > 0 && one.scrollWidth <= one.clientWidth;
-  waiting?.style.removeProperty('display');
-  return fits;
-});
+/** In the page: whether each element holds its content. */
+const holdTheirContent = (all) => all.map((one) => one.clientWidth > 0 && one.scrollWidth <= one.clientWidth);
 
 /** A challenge's first switch. Other labs' controls may be below the window, so their title stands in. */
 const firstSwitch = '.has-challenge .row > *, .plate:not(.has-challenge) > .plate-head';

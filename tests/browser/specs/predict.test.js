@@ -1,119 +1,211 @@
+// A lesson's questions: guessing, scrolling past, and asking again.
+
 import assert from 'node:assert/strict';
 import { after, before, describe, test } from 'node:test';
+import { findings, restoreSticky } from '../lib/axe.js';
 import { launch, phone, until, visit } from '../lib/browser.js';
+import { asOpened } from '../lib/plate.js';
+import { isInSight, scrollBy, scrollTo } from '../lib/questions.js';
 import { pages, serve } from '../lib/site.js';
-import { mount } from '../lib/plate.js';
 
-describe('a prediction', () => {
+const laptop = { viewport: { width: 1366, height: 768 } };
+const PAYMENT = { lesson: 'what-breaks/slow-dead-or-lost/', question: 'whats-left', lab: 'twice' };
+const [OPENS_US, ANSWER_US] = [137_000, 310_000];
+
+describe('a question', () => {
   let site, browser;
-  before(async () => { [site, browser] = await Promise.all([serve(), launch()]); });
-  after(async () => { await browser?.close(); await site?.close(); });
+  before(async () => {
+    [site, browser] = await Promise.all([serve(), launch()]);
+  });
+  after(async () => {
+    await browser?.close();
+    await site?.close();
+  });
 
-  const form = (page) => page.locator('.predict').first();
-  const choice = (page, letter) => form(page).locator(`input[value="${letter}"]`);
-  const because = (page) => page.getByText('They are three of five').first();
-  /** What stands beside each answer, by its letter. */
-  const notes = (page) => form(page).locator('.choice').evaluateAll((all) => Object.fromEntries(all
-    .map((one) => [one.querySelector('input').value, one.querySelector('[data-note]').textContent])));
-  const judged = { a: '', b: 'your guess', c: 'what happened', d: '' };
+  /** Opens a lesson with a question at the top of the window. */
+  async function open(t, options, { lesson, question, lab } = PAYMENT) {
+    const { page, context, record } = await visit(browser, site.at(lesson), options);
+    t.after(() => context.close());
+    t.after(() => assert.deepEqual(record.errors, []));
+    await page.evaluate(() => document.fonts.ready);
+    const [form, veil] = [page.locator(`#${question}`), page.locator(`[data-veil-of="${question}"]`)];
+    await scrollTo(form, 70);
+    return {
+      page,
+      form,
+      veil,
+      plate: lab && (await asOpened(page, lab)),
+      choice: (letter) => form.locator(`input[data-letter="${letter}"]`),
+      button: (name) => form.getByRole('button', { name }),
+      state: async () => [await form.getAttribute('data-state'), (await veil.getAttribute('data-veiled')) !== null],
+      guesses: () => page.evaluate(() => JSON.parse(localStorage.getItem('cutset.progress') ?? '{}').predicted ?? {}),
+    };
+  }
+  const OPEN = [null, true];
+  const layout = (page) =>
+    page
+      .locator('main :is(p, h2, .choice, .plate)')
+      .evaluateAll((all) =>
+        all
+          .filter((one) => !one.closest('.plate > *, .veil-hint') && one.offsetParent)
+          .map((one) =>
+            one.matches('.plate') ? one.offsetHeight : Math.round(one.getBoundingClientRect().top + scrollY),
+          ),
+      );
 
-  /** Chooses b, and has the lab play. */
-  const ways = {
-    async mouse(page) {
-      await form(page).locator('.choice', { hasText: 'Only one of C, D and E' }).click();
-      return () => form(page).getByRole('button', { name: 'Play, and see' }).click();
-    },
-    async touch(page) {
-      await form(page).locator('.choice', { hasText: 'Only one of C, D and E' }).tap();
-      return () => form(page).getByRole('button', { name: 'Play, and see' }).tap();
-    },
-    async keys(page) {
-      await page.locator('.toc summary').focus();
-      await until('the focus on an answer', async () => {
-        await page.keyboard.press('Tab');
-        return page.evaluate(() => document.activeElement.matches('.predict input'));
-      }, Boolean);
-      await page.keyboard.press('Space');
-      await page.keyboard.press('ArrowDown');
-      return async () => { for (const key of ['Tab', 'Enter']) await page.keyboard.press(key); };
-    },
-  };
-  for (const [how, choose] of Object.entries(ways)) {
-    test(`is made by ${how}, and the run answers it`, async () => {
-      const { page, context } = await visit(browser, site.at(pages.lesson), how === 'touch' ? phone : {});
-      const plate = await mount(page, 'two-leaders');
-      await plate.speed(1);
-      const later = page.locator('[data-later]');
-      const waiting = await later.count();
-      assert.ok(waiting > 0);
-      assert.deepEqual([await because(page).isVisible(), await later.first().isVisible()], [false, false], 'the answer waits, and what follows it');
+  for (const [how, options] of [
+    ['mouse', laptop],
+    ['touch', phone],
+    ['keys', laptop],
+  ]) {
+    test(`is guessed by ${how}, gets its verdict in sight, and shifts nothing`, async (t) => {
+      const { page, form, veil, plate, choice, button, state, guesses } = await open(t, options);
+      const stood = await layout(page);
+      const press = { mouse: (it) => it.click(), touch: (it) => it.tap(), keys: (it) => it.press('Space') }[how];
+      await press(choice('c'));
+      await press(button('Play, and see'));
+      assert.deepEqual(await state(), OPEN, 'nothing is told before the run gets there');
 
-      const play = await choose(page);
-      assert.equal(await choice(page, 'b').isChecked(), true);
-      assert.doesNotMatch(await plate.root.locator('.line').textContent(), /guess/, 'the timeline doesn\'t give the moment away');
-      assert.deepEqual([await form(page).getAttribute('data-state'), await because(page).isVisible()], [null, false], 'nothing is told yet');
-
-      await play();
-      await until('the run to answer', () => form(page).getAttribute('data-state'), (state) => state === 'kept');
-      assert.ok((await plate.state()).us >= 3_000_000, 'not before the run is there');
-      assert.deepEqual(await notes(page), judged);
-      assert.ok(await because(page).isVisible());
-      assert.ok(await later.count() < waiting, 'the text goes on');
-      await context.close();
+      await until('the verdict', state, ([now]) => now === 'kept');
+      assert.equal((await plate.state()).us, ANSWER_US);
+      assert.equal(await form.getByRole('status').textContent(), 'You guessed c; it was b. She has 40.');
+      const verdict = how === 'touch' ? page.locator('.verdict-bar b') : form.getByRole('status');
+      assert.ok(await verdict.evaluate(isInSight));
+      assert.deepEqual(await guesses(), { 'slow-dead-or-lost/whats-left': 'c' });
+      assert.deepEqual(await layout(page), stood);
+      if (how !== 'touch') return;
+      assert.deepEqual(await findings(page, '.verdict-bar'), []);
+      await restoreSticky(page);
+      await page.getByRole('button', { name: 'Read why' }).tap();
+      assert.ok(await veil.getByText('You guessed c; it was b.').evaluate(isInSight));
+      assert.equal(await page.locator('.verdict-bar').count(), 0);
     });
   }
 
-  test('does not call the answer what happened in a run that the reader has changed', async () => {
-    const { page, context } = await visit(browser, site.at(pages.lesson));
-    const plate = await mount(page, 'two-leaders');
-    await choice(page, 'b').check();
-    await plate.keys('x', '1', 'Enter');
-    await plate.goTo(3_000);
-    await until('the answer', () => notes(page), ({ c }) => c === 'the lesson’s answer');
-    await context.close();
+  for (const [place, options] of [
+    ['a laptop', laptop],
+    ['a phone', phone],
+  ]) {
+    test(`that is scrolled past moves its lab, stores nothing, and opens again after an overshoot, on ${place}`, async (t) => {
+      const { page, form, plate, state, guesses } = await open(t, options);
+      const controls = plate.root.locator('.row button, .coming, [data-do="attack"], .speed').filter({ visible: true });
+      assert.deepEqual([await state(), await controls.count()], [OPEN, 0]);
+      assert.deepEqual(await findings(page, '.is-opening'), []);
+      await restoreSticky(page);
+      await scrollTo(form.locator('output'), 40);
+      assert.deepEqual(await state(), ['skipped', false]);
+      await scrollTo(form, 70);
+      assert.deepEqual(await state(), OPEN);
+      await plate.until('the opening', ({ us }) => us === OPENS_US);
+
+      await scrollTo(form.locator('output'), 40);
+      await plate.until('the answer', ({ us }) => us === ANSWER_US);
+      assert.ok((await controls.count()) > 3);
+      assert.deepEqual(await guesses(), {});
+      assert.equal(await plate.root.getByRole('alert').textContent(), '', 'a screen reader is not interrupted');
+    });
+  }
+
+  test('stays open on a phone for a reader who has chosen, and scrolls down to the lab', async (t) => {
+    const { plate, choice, state } = await open(t, phone);
+    await choice('a').tap();
+    await scrollTo(plate.root, 40);
+    assert.deepEqual([await state(), (await plate.state()).us], [OPEN, OPENS_US]);
   });
 
-  test('is still there after a reload', async () => {
-    const { page, context } = await visit(browser, site.at(pages.lesson));
-    const plate = await mount(page, 'two-leaders');
-    await choice(page, 'b').check();
-    await plate.goTo(3_000);
-    await until('the answer', () => notes(page), ({ c }) => c !== '');
-    await page.reload();
-    assert.equal(await form(page).getAttribute('data-state'), 'kept');
-    assert.ok(await choice(page, 'b').isChecked());
-    assert.deepEqual(await notes(page), judged);
-    assert.ok(await because(page).isVisible());
-    await context.close();
+  test('leaves a lab alone that the reader has changed, and does not say what happened there', async (t) => {
+    const { page, form, plate, choice, state } = await open(t, laptop);
+    await plate.root.getByRole('button', { name: 'More controls' }).click();
+    await plate.root.getByRole('button', { name: 'yes', exact: true }).click();
+    await scrollTo(form.locator('output'), 40);
+    await scrollBy(page, 1);
+    assert.deepEqual([await state(), (await plate.state()).us], [['skipped', false], OPENS_US]);
+
+    await scrollTo(form, 70);
+    await choice('b').click();
+    await plate.goTo(400);
+    assert.match(await form.getByRole('status').textContent(), /^You guessed b, the lesson’s answer\./);
   });
 
-  test('can be left out, before the lab plays or by playing', async () => {
-    const { page, context } = await visit(browser, site.at(pages.lesson));
-    await form(page).getByRole('button', { name: 'Read on without it' }).click();
-    assert.equal(await form(page).getAttribute('data-state'), 'skipped');
-    assert.deepEqual(await notes(page), { ...judged, b: '' });
-    assert.ok(await because(page).isVisible());
-    await context.close();
-
-    const other = await visit(browser, site.at(pages.lesson));
-    const plate = await mount(other.page, 'two-leaders');
-    await plate.speed(1);
-    await form(other.page).getByRole('button', { name: 'Play, and see' }).click();
-    await until('the run to answer', () => form(other.page).getAttribute('data-state'), (state) => state === 'skipped');
-    assert.deepEqual(await notes(other.page), { ...judged, b: '' });
-    await other.context.close();
+  test('is not answered by scrolling in a room', async (t) => {
+    const { page, veil, plate, state } = await open(t, laptop);
+    await page.evaluate(() => document.documentElement.classList.add('has-room'));
+    await scrollTo(veil, 100);
+    assert.deepEqual([await state(), (await plate.state()).us], [OPEN, OPENS_US]);
+    await veil.getByRole('button', { name: 'Show the answer' }).click();
+    assert.deepEqual(await state(), ['skipped', false]);
+    await plate.until('the answer', ({ us }) => us === ANSWER_US);
   });
 
-  test('about a history asks for a choice when there is none to keep', async () => {
-    const { page, context } = await visit(browser, site.at('consistency/what-consistent-means/'));
-    const asked = page.locator('.predict:has(button[value="keep"])').first();
-    const verdict = asked.locator('button[value="keep"]');
-    await verdict.click();
-    assert.equal(await asked.locator('output').innerText(), 'Choose one first, or read on.');
-    assert.equal(await asked.getAttribute('data-state'), null);
-    await asked.locator('input').first().check();
-    await verdict.click();
-    assert.equal(await asked.getAttribute('data-state'), 'kept');
-    await context.close();
+  test('hides its answer from no screen reader, printer or Find', async (t) => {
+    const { page, veil, state } = await open(t, laptop);
+    const colour = () => veil.getByText('So was it a mistake').evaluate((one) => getComputedStyle(one).color);
+    assert.equal(await colour(), 'rgba(0, 0, 0, 0)');
+    assert.match(await veil.ariaSnapshot(), /She has 40[^]*So was it a mistake/);
+    await page.emulateMedia({ media: 'print' });
+    assert.notEqual(await colour(), 'rgba(0, 0, 0, 0)');
+    await page.emulateMedia({ media: 'screen' });
+    assert.ok(await page.evaluate(() => window.find('So was it a mistake')));
+    await until('the veil to lift', state, ([, isVeiled]) => !isVeiled);
+  });
+
+  test('keeps its guess through a reload, until it or its whole lesson is asked again', async (t) => {
+    const { page, form, choice, button, state, guesses } = await open(t, laptop);
+    for (const again of [button('Ask again'), page.getByRole('button', { name: /questions again/ })]) {
+      await choice('b').click();
+      await page.getByRole('button', { name: 'Show the answer' }).first().click();
+      await page.reload();
+      assert.deepEqual([await state(), await choice('b').isChecked()], [['kept', false], true]);
+      const plate = await asOpened(page, 'twice');
+      await plate.goTo(500);
+      await again.click();
+      await plate.until('the opening', ({ us }) => us === OPENS_US);
+      assert.deepEqual([await state(), await guesses(), await form.locator(':checked').count()], [OPEN, {}, 0]);
+      assert.ok(await form.locator('legend').evaluate(isInSight));
+      assert.equal(
+        await plate.root.locator('.row button').first().isVisible(),
+        false,
+        'no setting hints at the answer',
+      );
+    }
+  });
+
+  test('further down waits for its reader, whatever its lab has played', async (t) => {
+    const { page, plate, state } = await open(t, laptop, {
+      lesson: pages.lesson,
+      question: 'who-leads',
+      lab: 'two-leaders',
+    });
+    await plate.goTo(7_000);
+    assert.deepEqual(
+      [await state(), await page.locator('#after-the-heal').getAttribute('data-state')],
+      [['skipped', false], null],
+    );
+  });
+
+  test('about a history opens its verdicts', async (t) => {
+    const { page } = await open(t, laptop, {
+      lesson: 'consistency/what-consistent-means/',
+      question: 'how-many-rungs',
+    });
+    const form = page.locator('#how-many-rungs');
+    await form.locator('input').first().check();
+    await form.getByRole('button', { name: 'See the verdict' }).click();
+    assert.equal(await form.getAttribute('data-state'), 'kept');
+    assert.equal(await page.locator('[data-asked="how-many-rungs"]').getAttribute('open'), '');
+  });
+
+  test('about an attack has its verdict over the sheet on a phone, and leads from there to its answer', async (t) => {
+    const { page, veil, choice, button } = await open(t, phone, {
+      lesson: 'operating-it/finding-the-bug/',
+      question: 'runs-until-it-breaks',
+    });
+    await choice('a').tap();
+    await button('Attack it, and see').tap();
+    const back = page.locator('[data-closer] .closer [data-do="closer"]');
+    await back.waitFor();
+    assert.ok(await page.locator('.verdict-bar b').evaluate(isInSight));
+    await back.tap();
+    await until('the answer', () => veil.locator('[data-yours]').evaluate(isInSight), Boolean);
   });
 });

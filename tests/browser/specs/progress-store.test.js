@@ -2,6 +2,7 @@
 
 import assert from 'node:assert/strict';
 import { beforeEach, test } from 'node:test';
+import { bookmarks } from '../../../src/page/modules/bookmarks.js';
 import { BROUGHT_MAX, progress } from '../../../src/page/modules/progress.js';
 
 const KEY = 'cutset.progress';
@@ -27,8 +28,20 @@ test('progress is written as version 1', () => {
 
 test('stored progress of version 1 is read', () => {
   stored.set(KEY, GOLDEN);
-  assert.deepEqual(progress.count(), { read: 1, predicted: 2, passed: 1 });
+  assert.deepEqual(progress.count(), { read: 1, predicted: 1, passed: 1 }, 'a skipped question is no prediction');
   assert.deepEqual(['electing-a-leader/who-leads', 'skipped', 'constructor'].map((key) => progress.get('predicted', key)), ['c', '', undefined]);
+});
+
+test('bookmarks are written and read as version 1, and damaged ones count as none', () => {
+  const golden = '{"version":1,"last":"quorums","lessons":{"quorums":{"section":"incident","title":"Once","route":"raft"}}}';
+  const bookmark = { section: 'incident', title: 'Once', route: 'raft' };
+  bookmarks.put('quorums', bookmark);
+  assert.deepEqual([...stored], [['cutset.bookmarks /', golden]]);
+  assert.deepEqual([bookmarks.lastLesson(), bookmarks.get('quorums'), bookmarks.get('constructor')], ['quorums', bookmark, undefined]);
+  for (const text of ['', 'null', golden.slice(0, -1), golden.replace('"Once"', '7'), '{"version":1,"lessons":3}']) {
+    stored.set('cutset.bookmarks /', text);
+    assert.equal(bookmarks.get('quorums'), undefined, text);
+  }
 });
 
 test('a file of version 1 is imported and exported byte for byte', () => {
@@ -55,7 +68,7 @@ test('a write keeps what another tab has written', () => {
   progress.load();
   stored.set(KEY, GOLDEN);
   progress.put('read', 'another', true);
-  assert.deepEqual(progress.count(), { read: 2, predicted: 2, passed: 1 });
+  assert.deepEqual(progress.count(), { read: 2, predicted: 1, passed: 1 });
 });
 
 test('an import adds entries and overwrites none', () => {

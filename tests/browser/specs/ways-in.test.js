@@ -17,15 +17,17 @@ describe('the ways in', () => {
   for (const javaScriptEnabled of [true, false]) {
     test(`the short route leads from stop to stop and home again, ${javaScriptEnabled ? 'with' : 'without'} JavaScript`, async () => {
       const { page, context } = await open(pages.home, { javaScriptEnabled });
-      await page.getByRole('link', { name: '20 minutes', exact: true }).click();
       const stops = await page.locator('#stops-20-minutes li a').evaluateAll((links) => links.map(({ href }) => href));
       assert.equal(stops.length, 3);
-      await page.locator('#stops-20-minutes .btn').click();
+      await page.getByRole('link', { name: 'Or take 20 minutes' }).click();
       for (const stop of stops) {
         await page.waitForURL(stop);
-        if (javaScriptEnabled) await page.getByRole('button', { name: 'Read on without it' }).first().click();
-        await page.locator('.text > [data-route="20-minutes"]').click();
+        const end = page.locator('.text > [data-route="20-minutes"]');
+        assert.match(await end.evaluate((one) => one.previousElementSibling.textContent), /cure/);
+        if (stop !== stops.at(-1)) await end.click();
       }
+      assert.match(await page.locator('.is-summary:visible').innerText(), /idempotency key[^]*repeatable read[^]*majority/);
+      await page.getByRole('link', { name: 'Other ways in' }).click();
       await page.waitForURL(site.at('#ways-in'));
       await context.close();
     });

@@ -129,7 +129,9 @@ mod native {
     #[test]
     fn frames_of_earlier_editions_still_play_the_same_runs() {
         let course = read_course();
-        for (edition, record) in [(1, include_str!("../edition-1.txt")), (2, include_str!("../edition-2.txt"))] {
+        let records =
+            [include_str!("../edition-1.txt"), include_str!("../edition-2.txt"), include_str!("../edition-3.txt")];
+        for (edition, record) in (1..).zip(records) {
             let frames = frame_hashes(&course, edition);
             update_record(record, edition, &frames).unwrap_or_else(|error| panic!("{error}"));
             let missing: Vec<_> = record

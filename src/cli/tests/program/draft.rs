@@ -45,7 +45,7 @@ fn a_resident_draft_follows_edits_survives_an_error_and_picks_up_the_wasm() {
     edit("## Two labs", "## Two labs\n\nA new sentence.");
     assert_eq!(rebuild(), Some(2), "the lesson, and the whole course");
     edit("A split", "Another title");
-    assert_eq!(rebuild(), Some(7), "the same, the lab's frame in each edition, the contents and the presenter's notes");
+    assert_eq!(rebuild(), Some(8), "the same, the lab's frame in each edition, the contents and the presenter's notes");
     assert!(page().contains("Another title") && !page().contains("A split"), "the poster is drawn again");
     edit("A new sentence.", "A sum of {{2 *}}.");
     assert_eq!(rebuild(), None);

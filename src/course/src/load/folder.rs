@@ -46,7 +46,7 @@ impl LoadedFile<'_> {
     }
 }
 
-/// A file `frames/EDITION/LESSON.md`, with labs as the frames of that edition play them.
+/// A file `frames/EDITION/LESSON.md` or `frames/EDITION/home.md`, with labs as the frames of that edition play them.
 pub(crate) struct FrozenFile {
     pub(crate) edition: u32,
     pub(crate) lesson: String,
@@ -89,20 +89,23 @@ impl<'a> Folder<'a> {
         stems
     }
 
-    /// Lists the files with frozen labs, oldest edition first.
-    pub(crate) fn frozen_files(&self) -> Vec<FrozenFile> {
-        let subfolders = list_dir(&self.dir.join("frames"));
-        let mut editions: Vec<u32> =
-            subfolders.iter().filter_map(|path| path.file_name()?.to_str()?.parse().ok()).collect();
-        editions.sort_unstable();
-
+    /// Lists the files with frozen labs, oldest edition first. The stock course's are listed for the pages it supplies.
+    pub(crate) fn frozen_files(&self, is_stock_page: impl Fn(&str) -> bool) -> Vec<FrozenFile> {
         let mut files = Vec::new();
-        for edition in editions {
+        for subfolder in list_dir(&self.dir.join("frames")) {
+            let Some(edition) = subfolder.file_name().and_then(|name| name.to_str()?.parse().ok()) else { continue };
             for lesson in self.markdown_stems(&format!("frames/{edition}")) {
                 let path = FilePath::Local(format!("frames/{edition}/{lesson}.md"));
                 files.push(FrozenFile { edition, lesson, path });
             }
         }
+        let of_stock = |path: &str| {
+            let (edition, lesson) = path.strip_prefix("frames/")?.strip_suffix(".md")?.split_once('/')?;
+            let path = FilePath::Stock(path.to_owned());
+            Some(FrozenFile { edition: edition.parse().ok()?, lesson: lesson.to_owned(), path })
+        };
+        files.extend(self.stock.paths().filter_map(of_stock).filter(|file| is_stock_page(&file.lesson)));
+        files.sort_by_key(|file| file.edition);
         files
     }
 

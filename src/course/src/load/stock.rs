@@ -11,17 +11,17 @@ use super::text_file;
 pub struct Stock(BTreeMap<String, String>);
 
 impl Stock {
-    /// Loads the files in `dir` and its direct subfolders, skipping any that can't be read.
+    /// Loads the files under `dir`, skipping any that can't be read.
     pub fn read(dir: &Path) -> Self {
         let load = |path: PathBuf| {
             let relative_path = path.strip_prefix(dir).ok()?.to_str()?.replace('\\', "/");
             Some((relative_path, text_file::read(&path).ok()?))
         };
-        list_dir(dir)
-            .into_iter()
-            .flat_map(|path| if path.is_dir() { list_dir(&path) } else { vec![path] })
-            .filter_map(load)
-            .collect()
+        list_files(dir).into_iter().filter_map(load).collect()
+    }
+
+    pub(super) fn paths(&self) -> impl Iterator<Item = &str> {
+        self.0.keys().map(String::as_str)
     }
 
     pub(crate) fn file(&self, path: &str) -> Option<&str> {
@@ -34,6 +34,10 @@ impl FromIterator<(String, String)> for Stock {
     fn from_iter<I: IntoIterator<Item = (String, String)>>(files: I) -> Self {
         Self(files.into_iter().collect())
     }
+}
+
+fn list_files(dir: &Path) -> Vec<PathBuf> {
+    list_dir(dir).into_iter().flat_map(|path| if path.is_dir() { list_files(&path) } else { vec![path] }).collect()
 }
 
 /// Lists a folder's entries. A folder that can't be read counts as empty.

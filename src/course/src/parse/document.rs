@@ -40,13 +40,6 @@ pub(crate) struct Body<'a> {
 }
 
 impl<'a> Body<'a> {
-    /// Returns whether the author has numbered the sections, so that we must not.
-    pub(crate) fn has_section_numbers(&self) -> bool {
-        let is_numbered =
-            |node: &&Node<'_>| matches!(node, Node::Prose(element) if headings::is_numbered_section(element));
-        self.nodes.iter().filter(is_numbered).count() > 1
-    }
-
     pub(crate) fn fenced_blocks(&self) -> impl Iterator<Item = &FencedBlock<'a>> {
         self.nodes.iter().filter_map(|node| match node {
             Node::Fenced(block) => Some(block.as_ref()),

@@ -1,4 +1,4 @@
-//! Resolves the manifest's authors, licence, language and edit link, and finds the texts that aren't the authors'.
+//! Resolves the manifest's authors, licence, language and links, and finds the texts that aren't the authors'.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -40,6 +40,7 @@ pub(crate) fn resolve(
         licence: spec.licence.as_ref().and_then(|line| render_licence(toml.field(line), index)).unwrap_or_default(),
         language: spec.language.as_ref().and_then(|tag| language::parse(toml.field(tag))),
         edit_urls: spec.edit_url.as_ref().and_then(|url| edit_urls(toml.field(url), catalog)).unwrap_or_default(),
+        report_url: spec.report_url.as_ref().and_then(|url| report_url(toml.field(url))),
         stock_lesson_ids: lesson_ids.filter(|id| catalog.is_stock_id(id)).collect(),
         stock_texts: BTreeSet::new(),
     }
@@ -78,6 +79,25 @@ fn edit_urls(url: Snippet<'_>, catalog: &Catalog) -> Option<BTreeMap<String, Str
         }
     }
     Some(urls)
+}
+
+/// Adds the parameters that GitHub and mail programs read, unless the address has its own placeholders.
+fn report_url(url: Snippet<'_>) -> Option<String> {
+    let address = url.text.trim();
+    let is_mail = address.starts_with("mailto:");
+    let is_address = is_mail || address.starts_with("https://") || address.starts_with("http://");
+    let bare = address.replace("{title}", "").replace("{body}", "");
+    if !is_address || bare.contains(['{', '}']) {
+        let help = "write one like https://github.com/OWNER/REPO/issues/new, or mailto:NAME@example.org; \
+                    its only placeholders are {title} and {body}";
+        return url.location.fail(format!("`{address}` is not an address for reports"), help);
+    }
+    if bare != address {
+        return Some(address.to_owned());
+    }
+    let separator = if address.contains('?') { '&' } else { '?' };
+    let title_key = if is_mail { "subject" } else { "title" };
+    Some(format!("{address}{separator}{title_key}={{title}}&body={{body}}"))
 }
 
 /// Compares words rather than files, because an author's copy of a stock file may or may not have been translated.

@@ -13,7 +13,7 @@ use crate::parse::numbers;
 use crate::parse::spec::front_matter::{IncidentSpec, LessonSpec, SourceSpec};
 use crate::parse::toml_text::Parsed;
 use crate::snippet::Snippet;
-use crate::types::{Incident, LabBlock, Meta, Origin, Page, Source};
+use crate::types::{Home, Incident, LabBlock, Meta, Origin, Page, Source};
 
 pub(crate) struct ResolvedLesson {
     /// `None` if the front matter couldn't be parsed.
@@ -45,7 +45,7 @@ pub(crate) fn resolve(
     ResolvedLesson { meta, page, links: linker.links }
 }
 
-/// Resolves a file of frozen labs as if it were that lesson. Its links aren't checked, because their targets may be gone.
+/// Resolves a file of frozen labs as if it were that page. Its links aren't checked, because their targets may be gone.
 pub(crate) fn resolve_frozen(
     body: &Body<'_>,
     lesson_id: &str,
@@ -53,10 +53,12 @@ pub(crate) fn resolve_frozen(
     cache: &mut ValueCache,
 ) -> Vec<LabBlock> {
     let file = body.source.location.with_line(0);
-    if index.look_up_path(Snippet::new(lesson_id, file)).is_none() {
-        return Vec::new();
-    }
-    let mut linker = Linker::new(PageId::Lesson(lesson_id.to_owned()), file.file, index);
+    let page = match lesson_id {
+        Home::ID => PageId::Home,
+        _ if index.look_up_path(Snippet::new(lesson_id, file)).is_none() => return Vec::new(),
+        _ => PageId::Lesson(lesson_id.to_owned()),
+    };
+    let mut linker = Linker::new(page, file.file, index);
     page::resolve(body, &mut linker, cache).labs().cloned().collect()
 }
 

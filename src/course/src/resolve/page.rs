@@ -17,7 +17,6 @@ pub(crate) fn resolve<'a>(body: &'a Body<'a>, linker: &mut Linker<'a>, cache: &m
     let figures = Figures::resolve(body, linker.lesson_number());
 
     let values = ValueResolver::new(body, &figures, cache);
-    let numbering_prefix = linker.lesson_number().filter(|_| !body.has_section_numbers());
     let mut builder = PageBuilder {
         context: PageContext { linker, figures: &figures, values },
         footnotes: Footnotes::new(&body.footnotes),
@@ -26,7 +25,6 @@ pub(crate) fn resolve<'a>(body: &'a Body<'a>, linker: &mut Linker<'a>, cache: &m
             word_count: body.footnotes.values().map(|footnote| count_words(&footnote.tokens)).sum(),
             ..Page::default()
         },
-        numbering_prefix,
         pending_html: render_properties(&body.properties),
         section_starts: vec![(0, 0)],
     };
@@ -46,7 +44,6 @@ struct PageBuilder<'r, 'a> {
     context: PageContext<'r, 'a>,
     footnotes: Footnotes<'a>,
     page: Page,
-    numbering_prefix: Option<u32>,
     /// Consecutive prose, which becomes a single [`Block::Html`].
     pending_html: String,
     /// The number of blocks and of words before each section, up to the optional exercises.
@@ -63,12 +60,8 @@ impl PageBuilder<'_, '_> {
         let start = (self.page.body.len(), self.page.word_count);
         let section_count = self.page.sections.len();
         self.page.word_count += count_words(tokens);
-        let main_text = MainText {
-            figures: self.context.figures,
-            footnotes: &mut self.footnotes,
-            page: &mut self.page,
-            numbering_prefix: self.numbering_prefix,
-        };
+        let main_text =
+            MainText { figures: self.context.figures, footnotes: &mut self.footnotes, page: &mut self.page };
         let html = Renderer { linker: self.context.linker, main_text: Some(main_text) }.render_element(tokens);
         self.pending_html += &self.context.values.fill(&html, tokens[0].location);
 

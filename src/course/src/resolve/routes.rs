@@ -66,14 +66,15 @@ fn resolve_stops(route: &RouteSpec, toml: Snippet<'_>, lessons: &[&Lesson], inde
     let mut stops: Vec<Stop> = Vec::new();
     for stop in route.stops.get_ref() {
         let question = stop.question.as_ref().map(|question| non_empty_text(toml.field(question)));
+        let takeaway = stop.takeaway.as_ref().map(|takeaway| non_empty_text(toml.field(takeaway)));
         let reference = toml.field(&stop.to);
         let Some(target) = resolve_target(reference, lessons, index) else { continue };
         // A section that is visited twice would have two next stops.
         if let Some(earlier) = stops.iter().find(|earlier| overlap(&earlier.target, &target)) {
-            let message = format!("`{}` overlaps the earlier stop at {}", reference.text, earlier.target.number);
+            let message = format!("`{}` overlaps the earlier stop at “{}”", reference.text, earlier.target.title);
             reference.location.error(message, "keep one of the two");
         }
-        stops.push(Stop { target, question });
+        stops.push(Stop { target, question, takeaway });
     }
     stops
 }
@@ -151,7 +152,7 @@ fn lesson_target(lesson: &Lesson) -> Target {
         path: lesson.path(),
         anchor: None,
         section: None,
-        number: lesson.meta.number.to_string(),
+        lesson_number: lesson.meta.number,
         title: lesson.meta.title.clone(),
         start_minute: 0,
         minutes: lesson.meta.minutes,
@@ -162,7 +163,6 @@ fn section_target(lesson: &Lesson, section: &Section, start_minute: u32) -> Targ
     Target {
         anchor: Some(section.anchor.clone()),
         section: Some(section.anchor.clone()),
-        number: section.number.clone(),
         title: section.title.clone(),
         start_minute,
         minutes: 0,

@@ -25,12 +25,12 @@ fn a_footnote_follows_its_paragraph_and_is_numbered_by_its_reference() {
 }
 
 #[test]
-fn sections_are_numbered_and_headings_get_anchors() {
+fn headings_get_anchors() {
     assert_eq!(
         render("## Who's *A*?\n\n### In short {#short}\n\n## Next"),
-        "<h2 id=\"whos-a\"><a href=\"#whos-a\"><span class=\"no\">14.1</span>Who\u{2019}s <span class=\"nd\">A</span>?</a></h2>\n\
+        "<h2 id=\"whos-a\"><a href=\"#whos-a\">Who\u{2019}s <span class=\"nd\">A</span>?</a></h2>\n\
          <h3 id=\"short\"><a href=\"#short\"><span id=\"in-short\"></span>In short</a></h3>\n\
-         <h2 id=\"next\"><a href=\"#next\"><span class=\"no\">14.2</span>Next</a></h2>\n"
+         <h2 id=\"next\"><a href=\"#next\">Next</a></h2>\n"
     );
 }
 

@@ -11,6 +11,8 @@ pub struct Authorship {
     pub language: Option<Language>,
     /// The address at which a lesson's file can be edited, by the lesson's id.
     pub edit_urls: BTreeMap<String, String>,
+    /// The address for reporting a problem, with the placeholders `{title}` and `{body}`.
+    pub report_url: Option<String>,
     /// The ids that this course shares with stock lessons.
     pub stock_lesson_ids: BTreeSet<String>,
     /// The titles, symptoms and definitions that are still in Cutset's words.

@@ -118,6 +118,11 @@ pub struct Home {
     pub page: Page,
 }
 
+impl Home {
+    /// Stands in for a lesson's id in the addresses of frames.
+    pub const ID: &str = "home";
+}
+
 /// A redirect from a lesson's former path. Both paths are relative to the site's root: `agreement/electing-a-leader/`.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Redirect {

@@ -134,8 +134,6 @@ pub enum Origin {
 /// A `##` heading.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Section {
-    /// Such as `14.1`; empty outside lessons.
-    pub number: String,
     pub title: String,
     pub anchor: String,
 }

@@ -23,6 +23,8 @@ pub struct Stop {
     pub target: Target,
     /// The question that the stop answers.
     pub question: Option<String>,
+    /// The answer in a sentence, for the summary at the route's end.
+    pub takeaway: Option<String>,
 }
 
 /// A failure as an engineer would report it, with a link to its explanation.
@@ -34,7 +36,7 @@ pub struct Symptom {
     pub target: Target,
 }
 
-/// A lesson or a section to link to. A link to a lab takes its number, title and minutes from the lab's section.
+/// A lesson or a section to link to. A link to a lab takes its title and minutes from the lab's section.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Target {
     /// The lesson's id.
@@ -45,8 +47,7 @@ pub struct Target {
     pub anchor: Option<String>,
     /// The id of the section's heading; `None` for an entire lesson.
     pub section: Option<String>,
-    /// Such as `16` or `16.1`.
-    pub number: String,
+    pub lesson_number: u32,
     pub title: String,
     /// Minutes since the start of the lesson.
     pub start_minute: u32,

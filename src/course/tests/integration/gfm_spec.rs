@@ -42,24 +42,21 @@ fn each_example_reads_as_specified_or_gets_a_warning() {
 }
 
 /// Reduces HTML to its text and structure, as a browser would parse it. It leaves out the differences that are intended:
-/// curled quotes, the levels and numbers of headings, wrappers, and links, most of which lead to missing files.
+/// curled quotes, the levels of headings, wrappers, and links, most of which lead to missing files.
 fn outline(html: &str) -> String {
     const KEPT_TAGS: &str = "blockquote br code del em hr li ol pre strong table td th tr ul";
-    let html = ammonia::Builder::default().add_allowed_classes("span", ["no"]).clean(html).to_string();
+    let html = ammonia::clean(html);
     let mut outline = String::new();
-    let mut is_section_number = false;
     for token in html_tokenizer::tokens(&html) {
         let (slash, name) = match &token {
             Token::StartTag(tag) => ("", String::from_utf8_lossy(&tag.name)),
             Token::EndTag(tag) => ("/", String::from_utf8_lossy(&tag.name)),
-            Token::String(text) if !is_section_number => {
+            Token::String(text) => {
                 outline.extend(String::from_utf8_lossy(text).split_whitespace());
                 continue;
             }
             _ => continue,
         };
-        is_section_number =
-            matches!(&token, Token::StartTag(tag) if tag.attributes.values().any(|value| &value[..] == b"no"));
         if KEPT_TAGS.split(' ').any(|kept| kept == name) {
             outline += &format!("<{slash}{name}>");
         }

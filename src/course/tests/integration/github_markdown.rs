@@ -139,7 +139,7 @@ fn githubs_extensions_are_rendered() {
         ("go test ./... --force -- x", "go test ./... --force -- x"),
         ("$5 or $10 at $HOST:$PORT", "$5 or $10 at $HOST:$PORT"),
         ("## GET /users/{id}", "GET /users/&#123;id}</a>"),
-        ("## [RFC](https://e.org)", "1.1</span><a href=\"https://e.org\" rel=\"noopener\">RFC</a></h2>"),
+        ("## [RFC](https://e.org)", "\"><a href=\"https://e.org\" rel=\"noopener\">RFC</a></h2>"),
         ("```rust,ignore\n\u{1b}[0m\n```", "<code class=\"language-rust\">\u{fffd}[0m"),
         (
             "> [!warning]\n> Press <kbd>q</kbd>.",

@@ -37,6 +37,14 @@ fn a_title_is_all_that_a_lesson_needs() {
     assert_eq!((course.glossary.len(), course.symptoms.len(), course.warnings.len()), (0, 0, 0));
 }
 
+#[test]
+fn the_frames_of_stock_pages_keep_the_runs_of_earlier_editions() {
+    let course = read_alone("Hello.").unwrap();
+    let block = course.home.page.labs().next().unwrap();
+    let has_cut = |edition| !course.lab_in_edition(edition, "home", block).lab.scenario.script.is_empty();
+    assert_eq!([1, 3, 4].map(has_cut), [true, true, false]);
+}
+
 /// Takes every second lesson in reverse, so that some links lose their target and the rest change direction.
 #[test]
 fn stock_lessons_can_be_left_out_and_reordered() {

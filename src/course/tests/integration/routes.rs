@@ -31,15 +31,15 @@ fn route_toml(id: &str, stops: &str) -> String {
 }
 
 #[test]
-fn a_target_has_the_number_title_and_minutes_of_its_lesson_or_section() {
+fn a_target_has_the_title_and_minutes_of_its_lesson_or_section() {
     for (to, expected) in [
-        ("leaders", (None, "1", "Leaders", 0, 10)),
-        ("leaders#first", (Some("first"), "1.1", "First", 0, 3)),
-        ("leaders#two-labs", (Some("two-labs"), "1.2", "Two labs", 3, 7)),
-        ("leaders#split", (Some("split"), "1.2", "Two labs", 3, 7)),
+        ("leaders", (None, "Leaders", 0, 10)),
+        ("leaders#first", (Some("first"), "First", 0, 3)),
+        ("leaders#two-labs", (Some("two-labs"), "Two labs", 3, 7)),
+        ("leaders#split", (Some("split"), "Two labs", 3, 7)),
     ] {
-        let Target { anchor, number, title, start_minute: start, minutes, .. } = read_symptom_target(to).unwrap();
-        assert_eq!((anchor.as_deref(), &*number, &*title, start, minutes), expected);
+        let Target { anchor, title, start_minute: start, minutes, .. } = read_symptom_target(to).unwrap();
+        assert_eq!((anchor.as_deref(), &*title, start, minutes), expected);
     }
 }
 

@@ -10,12 +10,12 @@ use crate::components::language::mark_phrase;
 use crate::components::text::inline_markup;
 
 /// Renders the goals, the hints and the fault budget.
-pub(super) fn render(lab: &Lab, challenge: &Challenge, number: &str, language: Option<&Language>) -> Markup {
+pub(super) fn render(lab: &Lab, challenge: &Challenge, language: Option<&Language>) -> Markup {
     let authored = |text: &str| mark_phrase(language, inline_markup(text));
     let title_id = format!("{}-challenge", lab.id);
     html! {
         section.challenge aria-labelledby=(title_id) data-challenge=(lab.id) {
-            p.challenge-k { "Challenge " (number) span.was-passed data-was-passed hidden { (icon("ok")) "passed" } }
+            p.challenge-k { "Challenge " (lab.number.replace('-', "·")) span.was-passed data-was-passed hidden { (icon("ok")) "passed" } }
             div {
                 h3 id=(title_id) { a href={ "#" (title_id) } { (inline_markup(&challenge.goal)) } }
                 ul.goals data-part="goals" {
@@ -58,11 +58,11 @@ pub(super) fn render(lab: &Lab, challenge: &Challenge, number: &str, language: O
     }
 }
 
-/// Collapses the discussion of the solution until the reader passes the challenge or opens it.
+/// Renders the discussion of the solution.
 pub(super) fn debrief(figure_id: &str, prose: &str) -> Markup {
     html! {
-        details.recall.debrief data-debrief=(figure_id) {
-            summary { "The solution, and what it shows" }
+        div.recall.debrief data-debrief=(figure_id) {
+            p.recall-head { "The solution, and what it shows" }
             (PreEscaped(prose))
         }
     }

@@ -3,6 +3,8 @@
 //! The page is a series of rows with one figure each. A row starts with its figure's section, and lasts until the next
 //! row starts. In a document, it ends with the last section that needs the figure.
 
+use course::Lesson;
+
 /// The HTML of a block, or of part of one.
 pub(crate) enum Fragment {
     /// Anything in the text column. A heading always starts a new fragment.
@@ -22,6 +24,13 @@ impl Fragment {
 pub(crate) enum Opening {
     TextFirst,
     FigureFirst,
+}
+
+impl Opening {
+    /// A newcomer on a phone should see a live picture before having to scroll.
+    pub(crate) const fn of(lesson: &Lesson) -> Self {
+        if lesson.meta.number == 1 { Self::FigureFirst } else { Self::TextFirst }
+    }
 }
 
 const SECTION_HEADING: &str = "<h2 ";

@@ -5,6 +5,7 @@ use std::collections::BTreeSet;
 use course::LabBlock;
 use labs::{HistoryExercise, Lab, LessonText, Size, share_link};
 use maud::{Markup, PreEscaped, html};
+use sim::Time;
 
 use crate::components::context::Context;
 use crate::components::text::replace_subscripts;
@@ -42,6 +43,12 @@ fn poster(context: &Context, lab: &Lab, block: &LabBlock, extras: viz::LessonMar
             (PreEscaped(poster))
         }
     })
+}
+
+/// Renders a lab's picture at one moment, for a phone.
+pub(super) fn still(block: &LabBlock, at: Time) -> Result<Markup, Error> {
+    let run = block.lab.scenario.start().map_err(|error| Error::lab(&block.lab.id, error))?;
+    Ok(viz::render_still(&block.lab, &block.lesson_text, run, at))
 }
 
 /// Renders a history exercise. If a prediction asks about it first, its verdicts start out hidden.

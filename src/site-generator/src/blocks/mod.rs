@@ -11,19 +11,20 @@ pub(crate) mod prediction;
 mod prose;
 pub(crate) mod speaker_notes;
 mod table_cells;
+mod veil;
 mod worksheet;
 
 use std::collections::BTreeSet;
 
 use course::{Block, LabBlock, Lesson, Origin, Prediction};
 use labs::HistoryExercise;
-use maud::{Markup, PreEscaped};
+use maud::{Markup, PreEscaped, html};
 
-use self::columns::Fragment;
+use self::columns::{Fragment, Opening};
+use self::veil::Veil;
 use crate::assets::bundles::{self, Bundle};
 use crate::components::context::Context;
 use crate::error::Error;
-use crate::outline;
 
 /// The WASM chunk that runs history exercises.
 const HISTORY_CHUNK: &str = "history";
@@ -36,12 +37,13 @@ pub(crate) fn render_body(context: &Context, lesson: &Lesson) -> Result<Vec<Frag
         fragments: Vec::new(),
         figure_ids: Vec::new(),
         predictions: Vec::new(),
-        challenge_count: 0,
+        veil: None,
         preceding_challenge: None,
     };
     for block in &lesson.page.body {
         renderer.add_block(block)?;
     }
+    renderer.close_veil();
     Ok(renderer.fragments)
 }
 
@@ -53,7 +55,8 @@ struct BodyRenderer<'a> {
     figure_ids: Vec<&'a str>,
     /// The predictions rendered so far. An answer follows its question or its figure, whichever comes later.
     predictions: Vec<&'a Prediction>,
-    challenge_count: usize,
+    /// The veil over the latest answer. It also takes the text after it, up to the next heading, question or figure.
+    veil: Option<Veil>,
     /// The id of the previous block, if that was a figure with a challenge. Speaker notes don't count.
     preceding_challenge: Option<&'a str>,
 }
@@ -64,8 +67,8 @@ impl<'a> BodyRenderer<'a> {
         match block {
             Block::Html(html) => self.add_prose(html, preceding_challenge),
             Block::Lab(block) => self.add_lab(block)?,
-            Block::History(block) => self.add_history_exercise(&block.exercise),
-            Block::Prediction(prediction) => self.add_prediction(prediction),
+            Block::History(block) => self.add_history_exercise(&block.exercise)?,
+            Block::Prediction(prediction) => self.add_prediction(prediction)?,
             Block::Notes(notes) => {
                 if notes.has_text() {
                     self.add_text(speaker_notes::render(notes));
@@ -80,78 +83,99 @@ impl<'a> BodyRenderer<'a> {
 
     /// Adds markup to the text column.
     fn add_text(&mut self, markup: Markup) {
-        self.fragments.push(Fragment::Text(markup.into_string()));
+        match &mut self.veil {
+            Some(veil) => veil.html.push_str(&markup.0),
+            None => self.fragments.push(Fragment::Text(markup.into_string())),
+        }
+    }
+
+    fn open_veil(&mut self, veil: Veil) {
+        self.close_veil();
+        self.veil = Some(veil);
+    }
+
+    fn close_veil(&mut self) {
+        if let Some(veil) = self.veil.take() {
+            self.add_text(veil.render());
+        }
     }
 
     fn add_prose(&mut self, html: &str, preceding_challenge: Option<&str>) {
         let html = prose::render(html, self.lesson.meta.incident.as_ref());
         let is_by_host = !self.context.is_cutset() && self.lesson.page.origin != Origin::Stock;
         let html = if is_by_host { code::make_scrollable(&table_cells::mark(&html)) } else { html };
-        let mut visible = html.as_str();
-        // The text between a challenge and the next heading discusses the solution.
-        if let Some(figure_id) = preceding_challenge {
-            let (debrief, rest) = columns::split_at_first_heading(&html);
-            if !debrief.trim().is_empty() {
-                self.add_text(challenge::debrief(figure_id, debrief));
+        let (before_heading, rest) = columns::split_at_first_heading(&html);
+        match preceding_challenge {
+            _ if before_heading.trim().is_empty() => {}
+            // The text between a challenge and the next heading discusses the solution.
+            Some(figure_id) => {
+                self.open_veil(Veil::over_solution(figure_id, challenge::debrief(figure_id, before_heading)));
+                self.close_veil();
             }
-            visible = rest;
+            None => self.add_text(PreEscaped(before_heading.to_owned())),
         }
-        self.fragments.extend(columns::split_at_headings(visible));
+        if !rest.is_empty() {
+            self.close_veil();
+            self.fragments.extend(columns::split_at_headings(rest));
+        }
     }
 
     fn add_lab(&mut self, block: &'a LabBlock) -> Result<(), Error> {
         let lab = &block.lab;
+        self.close_veil();
         if let Some(challenge) = &lab.challenge {
-            let number = self.start_challenge(&lab.id);
-            self.add_text(challenge::render(
-                lab,
-                challenge,
-                &number,
-                self.context.language_of(&self.lesson.meta.title),
-            ));
+            self.preceding_challenge = Some(&lab.id);
+            self.add_text(challenge::render(lab, challenge, self.context.language_of(&self.lesson.meta.title)));
         }
         let point = (!block.point.is_empty()).then_some(block.point.as_str());
         if let Some(point) = point {
             self.add_text(speaker_notes::lab_point(point));
         }
-        self.add_figure(&lab.id, figure::lab(self.context, block)?, point);
-        Ok(())
+        self.add_figure(&lab.id, figure::lab(self.context, block)?, point)
     }
 
-    fn add_history_exercise(&mut self, exercise: &'a HistoryExercise) {
+    fn add_history_exercise(&mut self, exercise: &'a HistoryExercise) -> Result<(), Error> {
+        self.close_veil();
         if let Some(challenge) = &exercise.challenge {
-            let number = self.start_challenge(&exercise.id);
-            self.add_text(PreEscaped(viz::render_history_challenge(exercise, challenge, &number)));
+            self.preceding_challenge = Some(&exercise.id);
+            self.add_text(PreEscaped(viz::render_history_challenge(exercise, challenge)));
         }
         let prediction = self.predictions.iter().find(|prediction| prediction.figure_id == exercise.id);
         let markup = figure::history_exercise(exercise, prediction.map(|prediction| prediction.id.as_str()));
-        self.add_figure(&exercise.id, markup, None);
+        self.add_figure(&exercise.id, markup, None)
     }
 
-    fn add_prediction(&mut self, prediction: &'a Prediction) {
+    fn add_prediction(&mut self, prediction: &'a Prediction) -> Result<(), Error> {
+        self.close_veil();
         self.add_text(prediction::question(prediction));
-        if self.figure_ids.contains(&prediction.figure_id.as_str()) {
-            self.add_text(prediction::answer(prediction, None));
-        }
         self.predictions.push(prediction);
+        if self.figure_ids.contains(&prediction.figure_id.as_str()) {
+            self.add_answer(prediction, None, true)?;
+        }
+        Ok(())
     }
 
     /// Adds a figure, followed by the answers to earlier predictions about it. Each answer repeats the lab's main idea,
     /// `point`, if there is one.
-    fn add_figure(&mut self, id: &'a str, markup: Markup, point: Option<&str>) {
+    fn add_figure(&mut self, id: &'a str, markup: Markup, point: Option<&str>) -> Result<(), Error> {
+        let is_above_question = self.figure_ids.is_empty() && Opening::of(self.lesson) == Opening::FigureFirst;
         self.fragments.push(Fragment::Figure(markup.into_string()));
         self.figure_ids.push(id);
-        for prediction in self.predictions.iter().filter(|prediction| prediction.figure_id == id) {
-            self.fragments.push(Fragment::Text(prediction::answer(prediction, point).into_string()));
+        for prediction in self.predictions.clone().into_iter().filter(|prediction| prediction.figure_id == id) {
+            self.add_answer(prediction, point, is_above_question)?;
         }
+        Ok(())
     }
 
-    /// Records that a figure has a challenge, and returns the challenge's number.
-    fn start_challenge(&mut self, figure_id: &'a str) -> String {
-        let number = outline::challenge_number(self.lesson, self.challenge_count);
-        self.challenge_count += 1;
-        self.preceding_challenge = Some(figure_id);
-        number
+    /// In one column, a lab that is above its question has scrolled away by the answer, which then has a picture of its own.
+    fn add_answer(&mut self, prediction: &Prediction, point: Option<&str>, is_lab_above: bool) -> Result<(), Error> {
+        let block = self.lesson.page.lab(&prediction.figure_id).filter(|_| is_lab_above);
+        let still = match block.zip(prediction.at) {
+            Some((block, at)) => figure::still(block, at)?,
+            None => html! {},
+        };
+        self.open_veil(Veil::over_answer(&prediction.id, prediction::answer(prediction, point, &still)));
+        Ok(())
     }
 }
 

@@ -22,7 +22,7 @@ pub(crate) fn question(prediction: &Prediction) -> Markup {
                         label.choice {
                             input type="radio" name=(prediction.id) value=(choice_letter(index))
                                 data-letter=(shown_letter);
-                            i { (shown_letter) } span { (lesson_html(&prediction.choices[index])) } small data-note {}
+                            i { (shown_letter) } span { (lesson_html(&prediction.choices[index])) } small.vh data-note {}
                         }
                     }
                 }
@@ -40,7 +40,7 @@ pub(crate) fn question(prediction: &Prediction) -> Markup {
                 } @else {
                     button.btn.is-main.needs-script type="button" value="keep" { "See the verdict" }
                 }
-                button.btn.is-quiet.needs-script type="button" value="skip" { "Read on without it" }
+                button.btn.is-quiet.needs-script type="button" value="again" { "Ask again" }
                 output.needs-script { "Pick an answer, or just play. Nothing is scored." }
                 span.no-script { "Choose before you read on. The answer is below." }
             }
@@ -48,13 +48,17 @@ pub(crate) fn question(prediction: &Prediction) -> Markup {
     }
 }
 
-/// Renders the collapsed answer, followed by the lab's `point` if it has one.
-pub(crate) fn answer(prediction: &Prediction, point: Option<&str>) -> Markup {
+/// Renders the right choice with its reason, and the lab's `point` if it has one. `still` may be empty.
+pub(crate) fn answer(prediction: &Prediction, point: Option<&str>, still: &Markup) -> Markup {
     html! {
-        details.recall data-predict=(prediction.id) data-answer=(choice_letter(prediction.answer)) {
-            summary { span data-said { "Your prediction, and what the lab shows" } }
-            p.is-yours data-yours hidden {}
-            p { b { (choice_letter(prediction.answer_position())) ". " } (lesson_html(&prediction.explanation)) }
+        div.recall data-predict=(prediction.id) data-answer=(choice_letter(prediction.answer)) {
+            p.recall-head data-yours { "The answer" }
+            p.is-answer {
+                b { (choice_letter(prediction.answer_position())) ". " }
+                (lesson_html(&prediction.choices[prediction.answer]))
+            }
+            (still)
+            p { (lesson_html(&prediction.explanation)) }
             @if let Some(point) = point { p.the-point { b { "The point" } " " (lesson_html(point)) } }
             @if let Some(time) = prediction.at {
                 p data-evidence=(prediction.figure_id) {

@@ -6,7 +6,7 @@ use course::{Language, Origin};
 use maud::{DOCTYPE, Markup, html};
 
 use super::context::Context;
-use super::{branding, icons};
+use super::{branding, icons, report_link};
 use crate::assets::bundles;
 use crate::headers::CONTENT_SECURITY_POLICY;
 use crate::paths;
@@ -110,7 +110,7 @@ pub(crate) fn render(context: &Context, page: &PageMeta, body: &Markup) -> Strin
             }
             body lang=[page.language.and(Some("en"))] class=[page.body_class] data-lesson=[page.lesson_id] {
                 (icons::sprite())
-                @if page.has_labs { (viz::render_shared_templates()) }
+                @if page.has_labs { (viz::render_shared_templates(&report_link::render(context))) }
                 (body)
             }
         }

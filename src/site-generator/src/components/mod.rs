@@ -11,5 +11,6 @@ pub(crate) mod navigation;
 pub(crate) mod print_options;
 pub(crate) mod progress;
 pub(crate) mod render_cache;
+pub(crate) mod report_link;
 pub(crate) mod route_links;
 pub(crate) mod text;

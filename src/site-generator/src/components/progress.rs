@@ -12,11 +12,13 @@ pub(crate) fn render() -> Markup {
             div {
                 p {
                     span data-progress-count { "Nothing is kept yet." }
-                    " It is kept in this browser only, and nobody else sees it."
-                    " Safari erases it once you have used Safari for seven days without a visit here."
-                    " To keep it, save it as a file."
-                    " On the home screen this site keeps its progress, but starts without any:"
-                    " save the file here first, then load it there."
+                    " Progress stays in this browser, and nobody else sees it."
+                    span data-progress-safari hidden {
+                        " Safari erases it once you have used Safari for seven days without a visit here."
+                        " To keep it, save it as a file."
+                        " On the home screen this site keeps its progress, but starts without any:"
+                        " save the file here first, then load it there."
+                    }
                 }
                 div.progress-do data-progress-acts {
                     (button("save", "Save as a file"))

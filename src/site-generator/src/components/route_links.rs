@@ -40,29 +40,57 @@ pub(crate) fn after_lesson(context: &Context, lesson: &Lesson) -> Markup {
     html! {
         @for route in &context.course.routes {
             @if let Some(index) = route.stops.iter().rposition(|stop| stop.target.lesson == lesson.id) {
-                (next_stop_link(context, route, index))
+                // A last stop that is a section has had the summary already.
+                @if index + 1 < route.stops.len() || route.stops[index].target.section.is_none() {
+                    (next_stop_link(context, route, index))
+                }
             }
         }
     }
 }
 
-/// The link from the stop at this index to the next one, or from the last back to the home page's routes.
+/// The link from the stop at this index to the next one, or the summary after the last.
 fn next_stop_link(context: &Context, route: &Route, index: usize) -> Markup {
-    let title = context.text_of(&route.title, inline_markup(&route.title));
+    let title = authored(context, &route.title);
+    let Some(stop) = route.stops.get(index + 1) else { return summary(context, route) };
     html! {
-        @match route.stops.get(index + 1) {
-            Some(stop) => a.route-next data-route=(route.id) href=(href(context, &stop.target, Some(route))) {
-                small { "Next on “" (title) "”: stop " (index + 2) " of " (route.stops.len()) }
-                " "
-                strong { (target_title(context, &stop.target)) }
-                @if let Some(question) = &stop.question {
-                    " " em { (context.text_of(question, inline_markup(question))) }
-                }
-            },
-            None => a.route-next data-route=(route.id) href=(context.links.to("#ways-in")) {
-                small { "That was the last stop of “" (title) "”" } " "
-                strong { "Choose where to go next" }
-            },
+        a.route-next data-route=(route.id) href=(href(context, &stop.target, Some(route)))
+            data-leads-to=(stop.target.lesson) {
+            small { "Next on “" (title) "”: stop " (index + 2) " of " (route.stops.len()) }
+            " "
+            strong { (target_title(context, &stop.target)) }
+            @if let Some(question) = &stop.question { " " em { (authored(context, question)) } }
         }
     }
+}
+
+/// Lists what each stop has taught, and leads on to the whole course.
+fn summary(context: &Context, route: &Route) -> Markup {
+    html! {
+        div.route-next.is-summary data-route=(route.id) {
+            small { "That was the last stop of “" (authored(context, &route.title)) "”" } " "
+            strong { "What you have seen" }
+            ol {
+                @for stop in &route.stops {
+                    li {
+                        a href=(href(context, &stop.target, Some(route))) { (target_title(context, &stop.target)) }
+                        @if let Some(takeaway) = &stop.takeaway { " " (authored(context, takeaway)) }
+                    }
+                }
+            }
+            p {
+                @if let Some(first) = context.course.lessons().next() {
+                    a.btn.is-main href=(context.links.to(&first.path())) data-leads-to=(first.id) {
+                        "Begin with lesson " (first.meta.number)
+                    }
+                    " "
+                }
+                a.btn href=(context.links.to("#ways-in")) { "Other ways in" }
+            }
+        }
+    }
+}
+
+fn authored(context: &Context, text: &str) -> Markup {
+    context.text_of(text, inline_markup(text))
 }

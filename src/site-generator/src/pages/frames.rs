@@ -4,7 +4,7 @@
 
 use std::collections::BTreeSet;
 
-use course::{Course, LabBlock, Origin, Page};
+use course::{Course, Home, LabBlock, Origin, Page};
 use labs::{Control, Lab, Size};
 use maud::{DOCTYPE, Markup, PreEscaped, html};
 
@@ -111,7 +111,7 @@ fn editions() -> impl Iterator<Item = u32> {
 }
 
 fn list_frames(course: &Course) -> Vec<Frame<'_>> {
-    let home = SourcePage { id: "home", path: paths::HOME.to_owned(), lesson_title: None, page: &course.home.page };
+    let home = SourcePage { id: Home::ID, path: paths::HOME.to_owned(), lesson_title: None, page: &course.home.page };
     let mut sources = vec![home];
     sources.extend(course.lessons().map(|lesson| SourcePage {
         id: &lesson.id,
@@ -226,7 +226,7 @@ fn frame_document(
             }
             body.frame {
                 svg.vh width="0" height="0" aria-hidden="true" { (viz::draw_sprite()) }
-                (viz::render_shared_templates())
+                (viz::render_shared_templates(&html! {}))
                 (body)
             }
         }

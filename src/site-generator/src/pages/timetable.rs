@@ -9,7 +9,6 @@ use serde::Serialize;
 pub(super) struct Step<'a> {
     /// The id of the section's heading.
     pub(super) anchor: &'a str,
-    pub(super) number: &'a str,
     pub(super) title: &'a str,
     /// The sum over its speaker notes. Steps without notes share the rest of the lesson's duration.
     pub(super) minutes: u32,
@@ -49,12 +48,7 @@ pub(super) fn lesson_steps(lesson: &Lesson) -> Vec<Step<'_>> {
                 {
                     rest = after;
                     sections.next();
-                    steps.push(Step {
-                        anchor: &section.anchor,
-                        number: &section.number,
-                        title: &section.title,
-                        ..Step::default()
-                    });
+                    steps.push(Step { anchor: &section.anchor, title: &section.title, ..Step::default() });
                 }
             }
             Block::Lab(block) => step.figures.push(Figure::Lab(block)),
@@ -69,7 +63,7 @@ pub(super) fn lesson_steps(lesson: &Lesson) -> Vec<Step<'_>> {
     }
     steps.retain(|step| {
         let has_activities = !step.notes.is_empty() || !step.figures.is_empty() || !step.questions.is_empty();
-        has_activities || !step.number.is_empty() || !has_sections
+        has_activities || step.anchor != "text" || !has_sections
     });
     share_remaining_minutes(lesson.meta.minutes, &mut steps);
     steps

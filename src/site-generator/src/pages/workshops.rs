@@ -111,7 +111,7 @@ fn track_table(context: &Context, index: usize, track: &Track) -> Markup {
 
 fn section_titles(lesson: &Lesson, anchors: &[String]) -> String {
     let sections = lesson.page.sections.iter().filter(|section| anchors.contains(&section.anchor));
-    sections.map(|section| format!("{} {}", section.number, section.title)).collect::<Vec<_>>().join("; ")
+    sections.map(|section| section.title.as_str()).collect::<Vec<_>>().join("; ")
 }
 
 #[cfg(test)]

@@ -16,7 +16,7 @@ pub(super) type Files = BTreeMap<String, Vec<u8>>;
 const RUNTIME_FILES: [&str; 3] = ["pagefind.js", "pagefind-entry.json", "wasm.en.pagefind"];
 
 /// Footnote marks, section numbers and pop-up definitions, which would interrupt the sentences around them.
-const EXCLUDED_SELECTORS: [&str; 3] = [".ref", ".no", ".def"];
+const EXCLUDED_SELECTORS: [&str; 2] = [".ref", ".def"];
 
 /// Packs the results into a few files, because each result is small and a search needs many of them.
 const MAX_FRAGMENTS: u32 = 4;

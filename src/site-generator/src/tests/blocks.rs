@@ -46,14 +46,14 @@ pub(super) fn render_page(path: &str, markdown: &str) -> String {
 }
 
 #[test]
-fn only_speaker_notes_may_come_between_a_challenge_and_its_folded_discussion() {
-    let is_folded_after = |block: &str| {
+fn only_speaker_notes_may_come_between_a_challenge_and_its_veiled_discussion() {
+    let is_veiled_after = |block: &str| {
         let html = render_page("lessons/ours/index.html", &format!("{CHALLENGE}{block}Spoiler."));
-        html.contains("</summary><p>Spoiler.</p>")
+        html.contains("what it shows</p><p>Spoiler.</p>")
     };
-    assert!(is_folded_after(""));
-    assert!(is_folded_after("```notes\nminutes = 1\nask = 'Why?'\n```\n"));
-    assert!(!is_folded_after(WORKSHEET));
+    assert!(is_veiled_after(""));
+    assert!(is_veiled_after("```notes\nminutes = 1\nask = 'Why?'\n```\n"));
+    assert!(!is_veiled_after(WORKSHEET));
 }
 
 #[test]

@@ -59,8 +59,8 @@ pub(super) fn course() -> Course {
                 real_system_count: 1,
                 file: String::new(),
                 sections: vec![
-                    Section { number: "1.1".into(), title: "Here".into(), anchor: "here".into() },
-                    Section { number: "1.2".into(), title: "Once".into(), anchor: "incident".into() },
+                    Section { title: "Here".into(), anchor: "here".into() },
+                    Section { title: "Once".into(), anchor: "incident".into() },
                 ],
                 body: vec![
                     Block::Html("<h2 id=\"here\">Here</h2><p>Client c₁. <a href=\"#here\">Up</a></p>".into()),
@@ -175,14 +175,14 @@ fn workshops() -> Workshops {
 }
 
 /// A whole lesson, or one of its sections.
-fn target(lesson: &str, section: Option<&str>, number: &str) -> Target {
+fn target(lesson: &str, section: Option<&str>, name: &str) -> Target {
     Target {
         lesson: lesson.into(),
         path: format!("part/{lesson}/"),
         anchor: section.map(Into::into),
         section: section.map(Into::into),
-        number: number.into(),
-        title: format!("Stop <{number}>"),
+        lesson_number: if lesson == "one" { 1 } else { 2 },
+        title: format!("Stop <{name}>"),
         start_minute: if section.is_some() { 10 } else { 0 },
         minutes: if section.is_some() { 5 } else { 20 },
     }
@@ -194,7 +194,9 @@ fn two_routes() -> Vec<Route> {
         id: id.into(),
         title: id.to_uppercase(),
         blurb: None,
-        stops: targets.map(|target| Stop { target, question: None }).into(),
+        stops: targets
+            .map(|target| Stop { takeaway: Some(format!("Learn {}.", target.lesson)), target, question: None })
+            .into(),
     };
     vec![
         route("short", [target("one", Some("here"), "1.1"), target("two", Some("incident"), "2.2")]),

@@ -1,5 +1,7 @@
 //! A lesson's page, its blocks and its outline.
 
+use maud::html;
+
 use super::fixture::{assets, course, page, sample_prediction};
 use crate::assets::{Assets, PreviewImage};
 use crate::blocks::prediction;
@@ -13,9 +15,9 @@ fn a_prediction_is_readable_without_javascript() {
     assert!(html.contains("<input type=\"radio\" name=\"who\" value=\"b\""));
     assert!(html.contains("c<sub>1</sub>"));
     assert!(html.contains("</b>that it is <em>so</em></p>"));
-    let answer = prediction::answer(&sample_prediction(), Some("One idea.")).into_string();
+    let answer = prediction::answer(&sample_prediction(), Some("One idea."), &html! {}).into_string();
     assert!(answer.contains("<b>The point</b> One idea."), "{answer}");
-    assert!(answer.starts_with("<details class=\"recall\" data-predict=\"who\" data-answer=\"b\">"));
+    assert!(answer.starts_with("<div class=\"recall\" data-predict=\"who\" data-answer=\"b\">"));
     assert!(answer.contains("Because."));
 }
 
@@ -23,7 +25,7 @@ fn a_prediction_is_readable_without_javascript() {
 fn a_shuffled_choice_keeps_its_original_letter_as_its_value() {
     let question = prediction::question(&sample_prediction()).into_string();
     assert!(question.contains(r#"value="b" data-letter="a"><i>a</i><span>Nobody"#), "{question}");
-    let answer = prediction::answer(&sample_prediction(), None).into_string();
+    let answer = prediction::answer(&sample_prediction(), None, &html! {}).into_string();
     assert!(answer.contains("data-answer=\"b\"") && answer.contains("<b>a. </b>"), "{answer}");
 }
 
@@ -45,18 +47,20 @@ fn speaker_notes_and_recall_questions_are_readable_without_javascript() {
     assert!(html.contains("<input type=\"checkbox\" id=\"notes\">"));
     let recall = "<summary>What is a term?</summary><p>A number. <a href=\"../../part/one/\">Lesson\u{a0}1</a></p>";
     assert!(html.contains(recall), "{html}");
+    assert!(html.contains("From earlier lessons") && !page("part/one/index.html").contains("From earlier lessons"));
     assert!(page("part/one/index.html").contains("<p>A number. <small>Lesson\u{a0}1</small></p>"));
 }
 
 #[test]
-fn each_stop_of_a_route_links_to_the_next_and_the_last_links_home() {
+fn each_stop_of_a_route_links_to_the_next_and_the_last_sums_up() {
     let first = page("part/one/index.html");
     let (section, rest) = first.split_once("<h2 id=\"incident\">").unwrap();
     let short = "href=\"../../part/two/?route=short#incident\"";
     let long = "href=\"../../part/two/?route=long\"";
     assert!(section.contains(short) && !section.contains(long), "{section}");
     assert!(rest.contains(short) && rest.contains(long), "{rest}");
-    assert!(page("part/two/index.html").contains("data-route=\"long\" href=\"../../#ways-in\""));
+    let summary = "<li><a href=\"../../part/one/?route=long\">Stop &lt;1&gt;</a> Learn one.</li>";
+    assert!(page("part/two/index.html").contains(summary));
     assert!(!page("whole-course/index.html").contains("route-next"));
 }
 
@@ -66,8 +70,7 @@ fn the_outline_includes_prose_and_questions_but_not_notes_or_answers() {
     let lesson = course.lessons().next().unwrap();
     let items = outline::items(lesson);
     let names: Vec<_> = items.iter().map(|item| (item.link_text(), &*item.anchor)).collect();
-    let expected =
-        [("Lesson <one>", "text"), ("1.1 Here", "here"), ("1.2 Once", "incident"), ("To take away", "to-take-away")];
+    let expected = [("Lesson <one>", "text"), ("Here", "here"), ("Once", "incident"), ("To take away", "to-take-away")];
     assert_eq!(names, expected.map(|(name, anchor)| (name.to_owned(), anchor)));
     assert!(items[1].html.contains("Client c<sub>1</sub>") && items[1].html.contains("Who leads?"));
     assert!(!items[1].html.contains("Who?") && !items[1].html.contains("Because"), "{}", items[1].html);

@@ -23,7 +23,7 @@ fn the_home_page_offers_routes_and_symptoms() {
         "Three ways in",
         "Two stops, 10 min.",
         "Two lessons, 40 min.",
-        "<a class=\"listed\" href=\"part/one/?route=short#here\"><b>1.1</b> <span>Stop &lt;1.1&gt;</span> <small>5 min",
+        "<a class=\"listed\" href=\"part/one/?route=short#here\"><b>1</b> <span>Stop &lt;1.1&gt;</span> <small>5 min",
         "<a href=\"part/two/#here\"><q>It broke</q>",
         // The third quarter of the first lesson, which takes half of the route chart.
         "<g class=\"is-on\"><rect x=\"24.89%\" width=\"12.45%\"",
@@ -67,7 +67,7 @@ fn the_contents_link_to_every_section_and_count_planned_lessons() {
     let html = page("contents/index.html");
     for expected in [
         "2 lessons, about 40 minutes in all; 1 more to come.",
-        "<a href=\"../part/one/#here\">1.1 Here</a>",
+        "<a href=\"../part/one/#here\">Here</a>",
         "Lesson &lt;three&gt;",
     ] {
         assert!(html.contains(expected), "{expected} is missing");
@@ -87,7 +87,7 @@ fn links_between_lessons_stay_within_the_whole_course_page() {
     assert!(html.contains("noindex") && !html.contains("canonical"), "only the lessons' own pages are indexed");
     for expected in [
         "<article class=\"lesson\" id=\"one\">",
-        "<a href=\"#one/here\"><b>1.1</b> Here</a>",
+        "<a href=\"#one/here\">Here</a>",
         "<h2 id=\"one/here\">Here</h2>",
         "<a href=\"#two/here\">Up</a>",
         "<p>A number. <a href=\"#one\">Lesson\u{a0}1</a></p>",
@@ -125,7 +125,7 @@ fn a_timetable_subtracts_skipped_sections_and_adds_breaks() {
     let html = page("workshops/index.html");
     for row in [
         "open the course</td><td>15</td></tr><tr><td>0:15</td>",
-        "1. Lesson &lt;one&gt;</a><br><small>Skip: 1.2 Once</small></td><td>17</td>",
+        "1. Lesson &lt;one&gt;</a><br><small>Skip: Once</small></td><td>17</td>",
         "<td>0:32</td><td>Break</td><td>10</td>",
         "2. Lesson &lt;two&gt;</a></td><td>20</td>",
         "<td>1:02</td><th scope=\"row\">End, and total</th><td><b>62</b></td>",
@@ -139,7 +139,7 @@ fn the_presenter_page_lists_each_section_with_its_notes() {
     let html = page("presenter/index.html");
     let section = concat!(
         r#"<li data-section="incident" data-minutes="3"><h3><a href="../part/one/#incident" target="cutset-room">"#,
-        r#"<span class="no">1.2</span> Once</a></h3><aside class="speaker" role="note"><b>3 min</b>"#,
+        r#"Once</a></h3><aside class="speaker" role="note"><b>3 min</b>"#,
     );
     assert!(html.contains(section), "{html}");
     assert!(page("part/one/index.html").contains("href=\"../../presenter/#one\" target=\"cutset-presenter\""));

@@ -74,6 +74,41 @@ fn the_authors_sign_the_site_and_our_licence_stays_with_our_text() {
 }
 
 #[test]
+fn lessons_and_the_crash_note_link_to_a_report_only_if_the_course_names_an_address() {
+    for (address, template) in [
+        ("https://x.org/issues/new", "https://x.org/issues/new?title={title}&amp;body={body}"),
+        ("https://x.org/new?labels=course", "https://x.org/new?labels=course&amp;title={title}&amp;body={body}"),
+        ("https://x.org/new?issue[description]={body}", "https://x.org/new?issue[description]={body}"),
+        ("mailto:us@x.org", "mailto:us@x.org?subject={title}&amp;body={body}"),
+    ] {
+        let site = site(&format!("{ALONE}\nreport_url = '{address}'"), LAB);
+        let (templates, page) = site[OURS].split_once("</template>").unwrap();
+        for part in [templates, page] {
+            assert_page(part, &[&format!("data-report=\"{template}\"")], &[]);
+        }
+    }
+    assert_page(&site(ALONE, LAB)[OURS], &[], &["Report a problem"]);
+}
+
+#[test]
+fn a_veil_covers_an_answer_and_the_text_after_it_up_to_the_next_heading() {
+    let question = |id| {
+        format!(
+            "```predict\nid = '{id}'\nquestion = 'Q'\nchoices = ['Ja', 'Nein']\nanswer = 'b'\nlab = 'shop'\nat = '1s'\n\
+             because = 'REASON'\n```\n"
+        )
+    };
+    let text = format!("## One\n\n{}{LAB}\nHINT\n\n## Two\n\nOPEN\n\n{}", question("first"), question("second"));
+    let site = site(MIXED, &text);
+    let (first, rest) = site[OURS].split_once("data-veil-of=\"first\"").unwrap().1.split_once("<h2 ").unwrap();
+    assert_page(first, &["Nein", "REASON", "HINT</p>\n</div>"], &["class=\"still\""]);
+    let (open, second) = rest.split_once("data-veil-of=\"second\"").unwrap();
+    assert_page(open, &["OPEN"], &["data-veiled"]);
+    // Its lab has scrolled away on a phone.
+    assert_page(second, &["REASON", "class=\"still\""], &[]);
+}
+
+#[test]
 fn mistakes_in_the_keys_name_the_line_and_the_fix() {
     for (key, expected) in [
         ("language = 'German'", "write a code such as"),
@@ -82,6 +117,8 @@ fn mistakes_in_the_keys_name_the_line_and_the_fix() {
         ("licence = '[Terms](LICENSE)'", "needs a full address"),
         ("edit_url = 'git@x.org:a/b'", "edit/main/{path}"),
         ("edit_url = 'https://x.org/{file}'", "edit/main/{path}"),
+        ("report_url = 'javascript:alert(1)'", "issues/new"),
+        ("report_url = 'https://x.org/new?text={text}'", "{title} and {body}"),
     ] {
         let error = read(&format!("{ALONE}\n{key}"), "").err().unwrap();
         assert_page(&error, &["course.toml:3", expected], &[]);

@@ -39,6 +39,8 @@ pub(crate) struct Canvas {
     pub(crate) width: f32,
     pub(crate) height: f32,
     pub(crate) metrics: Metrics,
+    /// Whether it has an axis with figures for the run's time.
+    pub(crate) has_time_axis: bool,
     shape_markup: String,
     text_markup: String,
     obstacles: Obstacles,
@@ -53,6 +55,7 @@ impl Canvas {
             width,
             height,
             metrics,
+            has_time_axis: false,
             shape_markup: String::new(),
             text_markup: String::new(),
             obstacles: Obstacles::default(),

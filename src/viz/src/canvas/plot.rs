@@ -126,6 +126,7 @@ impl Canvas {
 
     /// Draws the axis of a scale of time, in whole seconds.
     pub(crate) fn draw_seconds_axis(&mut self, scale: Scale, y: f32) {
+        self.has_time_axis = true;
         self.draw_x_axis(scale, y, scale.tick_step(44.0).max(1_000_000), &|us| format!("{} s", us / 1_000_000));
     }
 

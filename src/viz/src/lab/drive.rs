@@ -127,7 +127,8 @@ impl LabState {
         if !known || (old.branch, old.branches.len()) != (snapshot.branch, snapshot.branches.len()) {
             self.record_scenario();
         }
-        if let Some(rest) = self.hooks.get() {
+        // Announcing what the text has the lab do would interrupt the reading of that text.
+        if let Some(rest) = self.hooks.get().filter(|_| !self.is_following_text()) {
             (rest.announce)(self, &old, &snapshot);
         }
         self.is_playback_update.set(is_playback && self.playing.get_untracked());
@@ -247,6 +248,7 @@ impl LabState {
             self.notice.set(why);
             return false;
         }
+        let is_invited = self.invites_cut();
         self.scenario.record_pending_action(self.now(), action.clone());
         let result = self.with_run(|run| run.act(action));
         let done = match result {
@@ -261,6 +263,9 @@ impl LabState {
         };
         // The run has changed even though its length hasn't.
         self.rebuild_snapshot();
+        if done && is_invited {
+            self.play_aftermath();
+        }
         done
     }
 

@@ -28,13 +28,17 @@ pub struct Viewport {
     pub(crate) height: u16,
     /// Whether it is for a phone. The sides of a cut are then stacked, so that a finger cuts sideways.
     is_narrow: bool,
+    /// Whether the rows leave a gap for the cut that the home page invites.
+    pub(crate) invites_cut: bool,
 }
 
 impl Viewport {
     /// Beside the text.
-    pub(crate) const WIDE: Self = Self { layout: Layout::Ring, width: 588, height: 404, is_narrow: false };
+    pub(crate) const WIDE: Self =
+        Self { layout: Layout::Ring, width: 588, height: 404, is_narrow: false, invites_cut: false };
     /// On a phone.
-    pub(crate) const NARROW: Self = Self { layout: Layout::Ring, width: 354, height: 330, is_narrow: true };
+    pub(crate) const NARROW: Self =
+        Self { layout: Layout::Ring, width: 354, height: 330, is_narrow: true, invites_cut: false };
     /// The playground's map, and the same on a phone.
     pub(crate) const MAP: Self = Self::WIDE.with_layout(Layout::Map, 920, 440);
     pub(crate) const MAP_NARROW: Self = Self::NARROW.with_layout(Layout::Map, 354, 440);
@@ -44,7 +48,13 @@ impl Viewport {
     /// Returns another layout and size for the same kind of screen.
     #[must_use]
     pub(crate) const fn with_layout(self, layout: Layout, width: u16, height: u16) -> Self {
-        Self { layout, width, height, is_narrow: self.is_narrow }
+        Self { layout, width, height, ..self }
+    }
+
+    /// Returns the same viewport, with or without the gap for an invited cut.
+    #[must_use]
+    pub(crate) const fn inviting_cut(self, invites_cut: bool) -> Self {
+        Self { invites_cut, ..self }
     }
 
     /// Whether it is for a phone.

@@ -30,6 +30,20 @@ struct ButtonState {
     is_pressed: Option<bool>,
 }
 
+/// Marks the figure as `data-awake` once its lab has been played or touched. The styles hold back most controls until then.
+pub(crate) fn wake_when_touched(figure: &HtmlElement, state: &Rc<LabState>) -> ImmediateEffect {
+    let held = SendWrapper::new((figure.clone(), Rc::clone(state)));
+    ImmediateEffect::new(move || {
+        let (figure, state) = &*held;
+        state.track_reader_input();
+        state.snapshot.track();
+        let is_touched = if state.has_invitation() { !state.is_still_opening() } else { !state.is_untouched() };
+        if is_touched {
+            set_boolean_attribute(figure, "data-awake", true);
+        }
+    })
+}
+
 /// Keeps the buttons under `root` in sync with the lab. Skips those inside parts and components, which render their
 /// own.
 pub(crate) fn sync_buttons(root: &HtmlElement, state: &Rc<LabState>) -> [ImmediateEffect; 2] {
@@ -107,6 +121,7 @@ fn button_state(state: &LabState, button: &Button) -> ButtonState {
         "open" => switch(attribute(&button.el, "data-tab").parse().is_ok_and(|sheet| state.shows_sheet(sheet))),
         "heal" => can(state.snapshot.with(|s| s.view.has_cut_link())),
         "isolate-leader" => can(state.snapshot.with(|s| !s.view.has_cut_link())),
+        "first-cut" => can(state.snapshot.with(|_| state.invites_cut())),
         "write" | "read" => can(state.snapshot.with(|s| !s.view.clients.is_empty())),
         "hint" => can(state.attempt.with(|t| t.has_hints_left(state.challenge()) && t.solution.is_none())),
         _ => can(true),

@@ -85,6 +85,7 @@ fn attach(handle: &LabHandle) -> Subscriptions {
     // The challenge was encoded when the page was built, so one that can't be decoded counts as none.
     state.start_challenge(state.encoded_challenge.as_ref().and_then(|sealed| sealed.decode().unwrap_or_default()));
     share_link::open_linked_run(handle);
+    state.follow_passed_questions(now_ms());
     let (prose, heard) = prose::sync_text_controls(handle);
     all.effects.extend(prose);
     all.listeners.extend(heard);
@@ -147,6 +148,7 @@ fn on_frame(handle: &LabHandle, awake: bool) -> bool {
     }
     menus::follow_target(handle);
     let began = now_ms();
+    let is_gliding = state.glide(began, awake);
     // Minimize even while off screen, because the result is shown in the text.
-    state.continue_minimizing(|| now_ms() - began >= SEARCH_MS)
+    state.continue_minimizing(|| now_ms() - began >= SEARCH_MS) || is_gliding
 }

@@ -7,7 +7,6 @@ use std::rc::Rc;
 
 use labs::Size;
 use reactive_graph::effect::ImmediateEffect;
-use reactive_graph::prelude::*;
 use wasm_bindgen::closure::Closure;
 use wasm_bindgen::prelude::wasm_bindgen;
 use wasm_bindgen::{JsCast, JsValue};
@@ -105,13 +104,16 @@ fn mount(figure: &HtmlElement) -> Result<MountedLab, JsValue> {
     let (state, mut effects) = opening::run_remaining_steps(figure)?;
     let handle = LabHandle { state: Rc::clone(&state), figure: figure.clone(), dispatch: input::command::dispatch };
     effects.extend(keep_parts_drawn(figure, &state, STATUS_PARTS));
+    effects.push(buttons::wake_when_touched(figure, &state));
     effects.extend(buttons::sync_buttons(figure, &state));
     let mut listeners = input::listen(&handle);
     let beside = find_lab_references(&handle.state.lab().id).into_iter().filter(|place| !figure.contains(Some(place)));
     let beside: Vec<_> = beside.collect();
     listeners.extend(beside.iter().map(|place| input::listen_to_buttons(place, &handle)));
     state.register_questions(&beside);
-    state.playing.set(state.lab().size == Size::Hero && !state.reduced_motion.get());
+    if state.lab().size == Size::Hero && !state.reduced_motion.get() {
+        state.play_opening();
+    }
     listeners.extend(listen_to_window(&handle));
     // A click anywhere in the figure focuses it, which enables its shortcuts.
     figure.set_tab_index(-1);

@@ -13,13 +13,13 @@ use registry::Scenario;
 use send_wrapper::SendWrapper;
 use sim::{Action, Initiator, Span, Time};
 use wasm_bindgen::JsCast;
-use web_sys::{Element, HtmlElement, HtmlInputElement};
+use web_sys::{Element, Event, HtmlElement, HtmlInputElement};
 
 use crate::dom::events::{Listener, closest};
-use crate::dom::page::{attribute, find_lab_references, for_each_match, set_boolean_attribute};
+use crate::dom::page::{attribute, find_lab_references, for_each_match, now_ms, set_boolean_attribute};
 use crate::lab::state::LabState;
-use crate::live::input;
 use crate::live::scheduler::{self, RenderTask};
+use crate::live::{frame, input};
 use crate::stage::handle::LabHandle;
 
 /// Keeps the controls in sync with the run, and listens to sliders. `mount` listens to the buttons.
@@ -30,12 +30,26 @@ pub(crate) fn sync_text_controls(handle: &LabHandle) -> (Vec<ImmediateEffect>, V
         all.into_iter().partition(|place| place.has_attribute("data-key") || place.has_attribute("data-presets"));
     let beside = turned.iter().filter(|place| !handle.figure.contains(Some(place)));
     listeners.extend(beside.map(|el| handle.add_listener(el, "input", input::command::on_input)));
-    // A picture may show more once its question is settled.
-    let questions = others.iter().filter(|place| place.has_attribute("data-asks"));
-    listeners.extend(questions.map(|el| handle.add_listener(el, "settled", |handle, _| handle.state.refresh())));
+    for question in others.iter().filter(|place| place.has_attribute("data-asks")) {
+        listeners.extend(
+            ["settled", "unsettled", "reopened"].map(|kind| handle.add_listener(question, kind, on_question_change)),
+        );
+    }
     let switches: Vec<_> =
         others.iter().filter(|place| place.has_attribute("data-switch")).map(ProseSwitch::of).collect();
     (vec![sync_setting_controls(handle, turned), sync_pressed_switches(handle, switches)], listeners)
+}
+
+/// Follows the text to the latest answer. A question that is asked again also takes back the reader's changes.
+fn on_question_change(handle: &LabHandle, event: &Event) {
+    let state = &handle.state;
+    if event.type_() == "reopened" {
+        state.seek_in_lesson_run(state.latest_answer_time());
+    }
+    state.follow_text(state.latest_answer_time(), now_ms());
+    // A picture may show more once its question is settled.
+    state.refresh();
+    frame::request_frame();
 }
 
 /// While the pointer or the focus is on a control's button, marks the machines and links that it would act on.

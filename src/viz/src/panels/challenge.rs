@@ -67,7 +67,11 @@ pub(crate) const PARTS: [Part; 5] = [
 fn render_goal_list(state: &LabState) -> Markup {
     let trial = state.attempt.get();
     let goals = state.challenge().map_or(&[][..], |c| &c.goals);
-    let standing = trial.progress.as_ref().map_or(&[][..], GoalProgress::goals);
+    // Until the reader begins, the list stays as the page has it, so the text below it doesn't move.
+    state.track_reader_input();
+    state.snapshot.track();
+    let progress = trial.progress.as_ref().filter(|progress| progress.is_passed() || !state.is_untouched());
+    let standing = progress.map_or(&[][..], GoalProgress::goals);
     html! {
         @for (nth, goal) in goals.iter().enumerate() {
             @match standing.get(nth) {
@@ -139,7 +143,8 @@ fn render_fault_budget(state: &LabState) -> Markup {
     html! {
         @if total == 0 { "You can pass without breaking anything." } @else {
             "You can cause " (total) @if total == 1 { " fault" } @else { " faults" }
-            ". Used so far: " (used) ". Sending requests and undoing faults are free."
+            @if used > 0 { ". Used so far: " (used) }
+            ". Sending requests and undoing faults are free."
         }
     }
 }
@@ -228,6 +233,8 @@ mod tests {
             state.hooks.set(Some(&HOOKS));
             state.start_challenge(block.lab.challenge.clone());
             state.seek(block.lab.poster);
+            assert!(!render_goal_list(&state).0.contains("So far"), "nothing is reported before the reader begins");
+            state.seek(block.lab.poster + sim::Span(1));
             let goals = render_goal_list(&state).0;
             assert!(![": not yet", ": too early", "needs 1 %"].iter().any(|words| goals.contains(words)), "{goals}");
         }

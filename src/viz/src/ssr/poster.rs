@@ -3,7 +3,9 @@
 
 use labs::Lab;
 use labs::LessonText;
+use maud::{Markup, html};
 use registry::Run;
+use sim::Time;
 
 use crate::lab::state::{ControlHooks, LabState};
 use crate::lab::viewport::Viewport;
@@ -34,12 +36,26 @@ pub fn render_poster(lab: &Lab, lesson_text: &LessonText, run: &mut Run, inserts
     let inside = render_figure_content(&state, inserts).into_string();
     let code = labs::encode_lab(&Lab { caption: String::new(), ..lab.clone() });
     let lesson_text = labs::encode_lesson_text(lesson_text);
-    let (class, id) =
-        ([figure_class(lab.size), if lab.challenge.is_some() { " has-challenge" } else { "" }].concat(), &lab.id);
+    let (class, id) = (figure_class(&state), &lab.id);
     let part = lab.scenario.protocol.name();
     format!(
         "<figure class=\"{class}\" id=\"{id}\" data-plate=\"{id}\" aria-labelledby=\"{id}-title\" data-code=\"{part}\" data-telling=\"{lesson_text}\" data-lab=\"{code}\">{inside}</figure>"
     )
+}
+
+/// Renders a phone's picture of a lab at one moment, as an image with the lesson's sentence under it.
+pub fn render_still(lab: &Lab, lesson_text: &LessonText, mut run: Run, at: Time) -> Markup {
+    run.seek(at);
+    let mut state = LabState::new(Lab { poster: at, ..lab.clone() }, run);
+    state.set_lesson_text(lesson_text.clone());
+    illustration::ILLUSTRATE.set(Some(scenes::draw_scene));
+    let picture = stage::Picture::of(&state, stage::narrow_viewport(&state), None);
+    html! {
+        figure.still {
+            (stage::draw_as_image(&picture))
+            @if let Some(sentence) = lesson_text.sentence_at(at) { figcaption { (words::render_caption(&sentence.text)) } }
+        }
+    }
 }
 
 /// Renders only the stage at the poster's time, and seeks `run` there. Returns the stacked SVGs, which use the page's

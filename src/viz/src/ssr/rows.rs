@@ -10,8 +10,8 @@ use reactive_graph::prelude::*;
 use crate::dom::icon::icon;
 use crate::lab::state::LabState;
 use crate::stage::key::expected_entries;
-use crate::stage::picture::has_strip;
-use crate::stage::{transport, words};
+use crate::stage::picture::{has_strip, wide_viewport};
+use crate::stage::{illustration, transport, words};
 
 /// Draws a part's initial content, given its name.
 pub(crate) type DrawPart = fn(&LabState, &str) -> Markup;
@@ -27,11 +27,17 @@ pub fn render_figure_body(state: &LabState, draw: DrawPart, row: &str, leaves_ou
         div.now { (now) }
         @if !has_load_in_scene(state) && state.with_run(|run| run.metrics().is_some()) { div.curves data-part="curves" { (draw(state, "curves")) } }
         (render_playback_row(state, draw))
+        (render_wake_button())
         div.row role="group" aria-label="Controls" { @if row.is_empty() { (render_default_controls(state.lab())) } @else { (PreEscaped(row)) } }
         (render_footer(state))
         (render_details_placeholder(state, draw, leaves_out))
         (render_live_regions(state, draw))
     }
+}
+
+/// Renders the button that shows the controls which a lab holds back at first. `modules/lab-controls.js` handles it.
+pub(super) fn render_wake_button() -> Markup {
+    html! { div.wake { button.btn.is-quiet type="button" data-wake { "More controls" } } }
 }
 
 /// Whether a scene takes the place of the small charts.
@@ -73,12 +79,14 @@ fn render_legend(state: &LabState, draw: DrawPart) -> Markup {
 }
 
 pub(super) fn render_playback_row(state: &LabState, draw: DrawPart) -> Markup {
+    // Under a picture with a time axis, a ruler would be a second axis on another scale.
+    let is_plain = illustration::of(state, wide_viewport(state)).is_some_and(|scene| scene.has_time_axis);
     html! {
         div.play {
             button.btn.is-play type="button" data-do="play" aria-label="Play" data-name-on="Pause" data-name-off="Play" disabled {
                 span.if-off { (icon("play")) } span.if-on { (icon("pause")) }
             }
-            div.line data-timeline="line" data-clock data-us=(state.snapshot.get().view.at.0) {
+            div.line.is-plain-line[is_plain] data-timeline="line" data-clock data-us=(state.snapshot.get().view.at.0) {
                 div data-part="line" { (draw(state, "line")) }
                 div.line-over data-part="acts" { (draw(state, "acts")) }
                 div.line-over data-part="playhead" { (draw(state, "playhead")) }
@@ -127,7 +135,7 @@ fn render_footer(state: &LabState) -> Markup {
     html! {
         div.plate-foot {
             button.btn.is-quiet.to-closer type="button" data-do="closer" aria-expanded="false" disabled { (icon("all")) "Details and settings" }
-            @if state.allows_cuts() {
+            @if state.allows_cuts() && state.lab().challenge.as_ref().is_none_or(|challenge| challenge.fault_budget > 0) {
                 span.how-to-cut.only-wide { "Drag across links to cut" }
                 span.how-to-cut.only-narrow { "To cut, swipe sideways on a link, or circle a machine" }
             }

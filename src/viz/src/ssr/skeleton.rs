@@ -9,15 +9,21 @@ use crate::dom::icon::icon;
 use crate::lab::state::LabState;
 use crate::panels::{curves, drawings, share_link, text_view};
 use crate::ssr::rows::{
-    render_default_controls, render_details_placeholder, render_figure_body, render_live_regions, render_playback_row,
-    render_stage,
+    STAGE_OVERLAY_PART, render_default_controls, render_details_placeholder, render_figure_body, render_live_regions,
+    render_playback_row, render_stage, render_wake_button,
 };
 use crate::stage::parts::render_live_region;
 use crate::stage::{key, picture, scenes, stakes, timeline, transport, words};
 
 /// Returns the figure's CSS classes.
-pub(crate) const fn figure_class(size: Size) -> &'static str {
-    if matches!(size, Size::Hero) { "plate hero" } else { "plate" }
+pub(crate) fn figure_class(state: &LabState) -> &'static str {
+    match state.lab() {
+        Lab { size: Size::Hero, .. } if state.has_invitation() => "plate hero has-invitation",
+        Lab { size: Size::Hero, challenge: Some(_), .. } => "plate hero has-challenge",
+        Lab { size: Size::Hero, .. } => "plate hero",
+        Lab { challenge: Some(_), .. } => "plate has-challenge",
+        Lab { .. } => "plate",
+    }
 }
 
 /// Renders the figure's content.
@@ -51,6 +57,7 @@ pub(crate) fn render_part(state: &LabState, part: &str) -> Markup {
         "acts" => timeline::line::draw_actions_layer(state),
         "playhead" => timeline::line::draw_playhead(state),
         "words" => text_view::render_state_description(state),
+        STAGE_OVERLAY_PART if state.has_invitation() => render_invitation(state.lab()),
         "heard" => render_live_region(state),
         _ => html! {},
     }
@@ -65,6 +72,17 @@ fn render_header(lab: &Lab) -> Markup {
             div.plate-acts {
                 button.btn.is-quiet type="button" data-do="reset" disabled { (icon("reset")) "Start again" }
                 button.btn.is-quiet.is-icon type="button" data-do="full-screen" aria-label="Full screen" title="Full screen" disabled { (icon("full")) }
+            }
+        }
+    }
+}
+
+/// Renders the button that lies along the invited cut. With `data-evidence`, a press waits for the lab to load.
+fn render_invitation(lab: &Lab) -> Markup {
+    html! {
+        div data-evidence=(lab.id) {
+            button.invitation.needs-script type="button" data-do="first-cut" {
+                span { span.for-pointers { "Click" } span.for-fingers { "Tap" } " to cut the network" }
             }
         }
     }
@@ -86,10 +104,10 @@ fn render_home_page_lab(state: &LabState, inserts: LessonMarkup<'_>) -> Markup {
                     button.btn type="button" data-do="isolate-leader" disabled { (icon("cut")) "Cut off the leader" }
                 }
             }
+            @if state.has_invitation() { (render_wake_button()) }
         }
         div.hero-start {
             div.hero-go { (PreEscaped(inserts.links)) }
-            p.hero-do { "These machines are live. Heal the cut, then make your own: drag across the links, sideways on a phone. What if you cut off the leader?" }
         }
         div.hero-time {
             (render_playback_row(state, render_part))
@@ -97,6 +115,9 @@ fn render_home_page_lab(state: &LabState, inserts: LessonMarkup<'_>) -> Markup {
                 (render_default_controls(lab))
                 button.btn.is-quiet type="button" data-do="reset" disabled { (icon("reset")) "Start again" }
                 button.btn.is-quiet.to-closer type="button" data-do="closer" aria-expanded="false" disabled { (icon("all")) "Details and settings" }
+            }
+            @if state.allows_cuts() {
+                p.hero-do.needs-script { "To make a cut of your own, " span.for-pointers { "drag" } span.for-fingers { "swipe sideways" } " across the links." }
             }
         }
         (render_details_placeholder(state, render_part, inserts.model_limitations))
@@ -123,19 +144,21 @@ fn draw_course_title(lab: &Lab) -> Markup {
 }
 
 /// Renders the templates that a page's labs share: the notes about a crashed lab and a bad link.
-pub fn render_shared_templates() -> Markup {
+///
+/// `report_link` may be empty.
+pub fn render_shared_templates(report_link: &Markup) -> Markup {
     html! {
-        template data-for-labs="stopped" { (render_crash_note()) }
+        template data-for-labs="stopped" { (render_crash_note(report_link)) }
         (share_link::render_link_error_template())
     }
 }
 
-fn render_crash_note() -> Markup {
+fn render_crash_note(report_link: &Markup) -> Markup {
     html! {
         div.plate-note role="alert" {
             p { "This lab has stopped because of a bug in it. The rest of the page still works." }
-            p { button.btn.is-main type="button" data-do="revive" { "Reset this lab" } }
-            label { "To report it, copy this link to the run: " input.share-url type="text" readonly; }
+            p { button.btn.is-main type="button" data-do="revive" { "Reset this lab" } " " (report_link) }
+            label { @if report_link.0.is_empty() { "To report it, copy this link to the run: " } @else { "A link to the run: " } input.share-url type="text" readonly; }
         }
     }
 }

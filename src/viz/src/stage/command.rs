@@ -55,6 +55,8 @@ pub enum CoreCommand {
     HealLast,
     /// Cuts the leader off from all others.
     IsolateLeader,
+    /// Makes the cut that the home page invites.
+    AcceptInvitation,
 }
 
 /// A command that the `controls` chunk handles.
@@ -236,6 +238,7 @@ impl Command {
             }
             "heal" => Core::HealAll.into(),
             "isolate-leader" => Core::IsolateLeader.into(),
+            "first-cut" => Core::AcceptInvitation.into(),
             "crash" => Tool::OnSelected(ServerAction::Crash).into(),
             "restart" => Tool::OnSelected(ServerAction::Restart).into(),
             "pause" => Tool::OnSelected(ServerAction::Pause).into(),

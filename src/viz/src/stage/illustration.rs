@@ -25,6 +25,8 @@ pub struct Illustration {
     pub markup: String,
     /// The marks that it doesn't label, each with its meaning.
     pub legend_entries: Vec<(Markup, String)>,
+    /// Whether it has an axis with figures for the run's time.
+    pub has_time_axis: bool,
     /// Always [`OVERLAY`].
     pub overlay: &'static Overlay,
 }

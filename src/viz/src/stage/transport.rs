@@ -53,6 +53,7 @@ pub(crate) fn render_status_line(state: &LabState) -> Markup {
     }
     let headline = state.headline(snapshot.view.at);
     let outcome = state.experiment_outcome.borrow().clone().filter(|outcome| outcome.at == snapshot.view.at);
+    let outcome = outcome.or_else(|| state.first_cut_sentence());
     let broken = headline.as_ref().and_then(|headline| headline.violated_invariant).filter(|_| outcome.is_none());
     let sentence = state
         .lesson_sentence_at(snapshot.view.at)

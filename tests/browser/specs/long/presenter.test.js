@@ -172,7 +172,7 @@ describe('presenting', () => {
 
   test('what the presenter answered as a reader is not shown to the room, and is not lost', async () => {
     const { page, context } = await visit(browser, site.at(pages.lesson));
-    await page.locator('#who-leads').getByRole('button', { name: 'Read on without it' }).click();
+    await page.getByRole('button', { name: 'Show the answer' }).first().click();
     const stored = () => page.evaluate(() => localStorage.getItem('cutset.progress /a/'));
     const before = await stored();
     assert.match(before, /who-leads/);

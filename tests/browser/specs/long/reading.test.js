@@ -23,7 +23,7 @@ describe('the reader’s way', () => {
       await page.reload();
       assert.equal(await page.locator('a[data-lesson].is-done').count(), 1);
       const passed = page.locator('.inside li').filter({ has: page.locator('[data-passed-lab]:visible') });
-      assert.deepEqual(await passed.allInnerTexts().then((all) => all.map((text) => text.replace(/\s+/g, ' '))), ['Challenge 18·A , passed']);
+      assert.deepEqual(await passed.allInnerTexts().then((all) => all.map((text) => text.replace(/\s+/g, ' '))), ['Challenge 18·4 , passed']);
       assert.deepEqual(await findings(page), []);
       assert.equal(await page.evaluate(() => document.documentElement.scrollWidth - document.documentElement.clientWidth), 0);
       await context.close();

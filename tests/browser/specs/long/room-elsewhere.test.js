@@ -118,7 +118,7 @@ describe('a room elsewhere', () => {
       await says(desk.locator('[data-shows]'), 'at 5500 ms');
       await button(desk, 'Send this run to everyone').click();
       await until('the run', () => other.run(() => document.querySelector('#two-leaders [data-clock]').dataset.us), (us) => us === '5500000', 60_000);
-      await shows('.room-line', 'Following the room at 18.1');
+      await shows('.room-line', 'Following the room at “Cut off the leader”');
 
       const { page, context } = await follow(browser, server, pages.lesson);
       await other.open(server.lead);

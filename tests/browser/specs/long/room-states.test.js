@@ -78,7 +78,7 @@ describe('the states of a room', () => {
 
       await press(button(page, 'Follow'));
       await press(button(desk, 'Next section'));
-      await says(line(page), 'Following the room at 18.1');
+      await says(line(page), 'Following the room at “Cut off the leader”');
       await projector.locator('.room-wall').waitFor({ state: 'hidden' });
 
       // The remote drives the projector's lab, and the question stands over that.

@@ -91,12 +91,6 @@ pub(crate) fn demote_nested(tokens: &mut [Token<'_>]) {
     }
 }
 
-/// Returns whether an element is a section's heading that starts with a number such as `2.`, `2)` or `2.1`.
-pub(crate) fn is_numbered_section(element: &[Token<'_>]) -> bool {
-    level_of(&element[0]) == Some(HeadingLevel::H2)
-        && strip_markup(element).split_once(['.', ')']).is_some_and(|(number, _)| number.parse::<u8>().is_ok())
-}
-
 fn level_of(token: &Token<'_>) -> Option<HeadingLevel> {
     let Event::Start(Tag::Heading { level, .. }) = token.event else { return None };
     Some(level)

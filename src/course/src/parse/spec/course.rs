@@ -16,6 +16,7 @@ pub(crate) struct CourseSpec {
     #[serde(alias = "license")]
     pub(crate) licence: Option<Spanned<String>>,
     pub(crate) edit_url: Option<Spanned<String>>,
+    pub(crate) report_url: Option<Spanned<String>>,
     #[serde(default)]
     pub(crate) lessons: Vec<Spanned<String>>,
     #[serde(default)]

@@ -27,6 +27,7 @@ pub(crate) struct RouteSpec {
 pub(crate) struct StopSpec {
     pub(crate) to: Spanned<String>,
     pub(crate) question: Option<Spanned<String>>,
+    pub(crate) takeaway: Option<Spanned<String>>,
 }
 
 /// `symptoms.toml`.

@@ -19,13 +19,7 @@ pub(super) struct Heading<'a> {
 
 impl Heading<'_> {
     /// Wraps the rendered content, and records the heading's anchor and section.
-    pub(super) fn render(
-        &self,
-        content_html: &str,
-        numbering_prefix: Option<u32>,
-        linker: &mut Linker<'_>,
-        sections: &mut Vec<Section>,
-    ) -> String {
+    pub(super) fn render(&self, content_html: &str, linker: &mut Linker<'_>, sections: &mut Vec<Section>) -> String {
         self.check(content_html);
         linker.add_anchor(Snippet::new(self.id, self.location), AnchorKind::Heading);
 
@@ -37,11 +31,7 @@ impl Heading<'_> {
             return format!("<p id=\"{id}\">{html}</p>\n");
         }
         if self.level == HeadingLevel::H2 {
-            let number = numbering_prefix.map(|lesson| format!("{lesson}.{}", sections.len() + 1));
-            if let Some(number) = &number {
-                html = format!(r#"<span class="no">{number}</span>{html}"#);
-            }
-            sections.push(Section { number: number.unwrap_or_default(), title, anchor: self.id.to_owned() });
+            sections.push(Section { title, anchor: self.id.to_owned() });
         }
         // A link can't be inside another link, or in a `<summary>`, where a deeper heading may be.
         if self.level <= HeadingLevel::H3 && !html.contains("</a>") {

@@ -35,8 +35,6 @@ pub(crate) struct MainText<'r, 'a> {
     pub(crate) footnotes: &'r mut Footnotes<'a>,
     /// Receives the sections, terms and attacks that the text contains.
     pub(crate) page: &'r mut Page,
-    /// The `14` of section 14.1, or `None` if sections get no numbers.
-    pub(crate) numbering_prefix: Option<u32>,
 }
 
 impl<'a> Renderer<'_, 'a> {
@@ -227,7 +225,7 @@ impl<'a> Renderer<'_, 'a> {
     fn render_heading(&mut self, heading: &Heading<'_>) -> Option<String> {
         let content = self.render(heading.content);
         let main_text = self.main_text.as_mut()?;
-        Some(heading.render(&content, main_text.numbering_prefix, self.linker, &mut main_text.page.sections))
+        Some(heading.render(&content, self.linker, &mut main_text.page.sections))
     }
 
     /// Renders an ordinary link. In a link to a lesson, the `#` of `lesson #` becomes that lesson's number.

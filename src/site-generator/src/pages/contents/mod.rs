@@ -111,8 +111,8 @@ fn entry_row(context: &Context, entry: &Entry) -> Markup {
 /// Lists a lesson's sections in one column, and its labs and challenges in the other.
 fn lesson_outline(context: &Context, lesson: &Lesson) -> Markup {
     let items = outline::items(lesson);
-    let numbered = items.iter().filter(|item| !item.number.is_empty());
-    let (sections, activities): (Vec<_>, Vec<_>) = numbered.partition(|item| item.kind == outline::Kind::Section);
+    let listed = items.iter().filter(|item| !matches!(item.kind, outline::Kind::Introduction | outline::Kind::Closing));
+    let (sections, activities): (Vec<_>, Vec<_>) = listed.partition(|item| item.kind == outline::Kind::Section);
     if sections.is_empty() && activities.is_empty() {
         return html! {};
     }

@@ -114,7 +114,7 @@ fn sections(context: &Context, lesson: &Lesson) -> Markup {
                 @for section in sections.iter().take(LISTED_SECTIONS_MAX) {
                     li {
                         a.listed href={ (context.links.to(&lesson.path())) "#" (section.anchor) } {
-                            b { (section.number) } " " span { (context.text_of(&lesson.meta.title, &section.title)) }
+                            b {} span { (context.text_of(&lesson.meta.title, &section.title)) }
                         }
                     }
                 }

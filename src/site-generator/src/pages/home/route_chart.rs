@@ -41,12 +41,11 @@ struct Label {
 }
 
 /// A highlighted stop of a route.
-struct Mark<'a> {
+struct Mark {
     span: Span,
-    /// Such as `16` or `16.2`.
-    stop_number: &'a str,
-    /// The lesson's number, if the stop is a complete lesson rather than a section.
-    lesson_number: Option<u32>,
+    lesson_number: u32,
+    /// Whether the stop is a complete lesson rather than a section.
+    is_whole: bool,
 }
 
 /// Highlights every lesson, and labels the parts.
@@ -93,7 +92,7 @@ fn segments(course: &Course) -> Vec<Segment<'_>> {
 }
 
 /// Returns the route's marks from left to right.
-fn marks<'a>(segments: &[Segment], route: &'a Route) -> Vec<Mark<'a>> {
+fn marks(segments: &[Segment], route: &Route) -> Vec<Mark> {
     let mut marks = Vec::new();
     for Segment { lesson, span, .. } in segments {
         let mut targets: Vec<_> =
@@ -103,24 +102,21 @@ fn marks<'a>(segments: &[Segment], route: &'a Route) -> Vec<Mark<'a>> {
         for target in targets {
             let width = (f64::from(target.minutes) * minute_width).max(MIN_MARK_WIDTH).min(span.width);
             let x = span.x + (f64::from(target.start_minute) * minute_width).min(span.width - width);
-            let lesson_number = target.section.is_none().then_some(lesson.meta.number);
-            marks.push(Mark { span: Span { x, width }, stop_number: &target.number, lesson_number });
+            let is_whole = target.section.is_none();
+            marks.push(Mark { span: Span { x, width }, lesson_number: lesson.meta.number, is_whole });
         }
     }
     marks
 }
 
 fn are_consecutive_lessons(left: &Mark, right: &Mark) -> bool {
-    left.lesson_number.is_some_and(|number| right.lesson_number == Some(number + 1))
+    left.is_whole && right.is_whole && right.lesson_number == left.lesson_number + 1
 }
 
 fn group_label(marks: &[Mark]) -> Label {
     let first = &marks[0];
     let last = &marks[marks.len() - 1];
-    let text = match (first.lesson_number, last.lesson_number) {
-        (Some(first_number), Some(last_number)) => format_range(first_number, last_number),
-        _ => first.stop_number.to_owned(),
-    };
+    let text = format_range(first.lesson_number, last.lesson_number);
     Label { x: f64::midpoint(first.span.x, last.span.x + last.span.width), is_centred: true, text }
 }
 

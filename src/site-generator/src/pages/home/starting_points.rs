@@ -14,17 +14,30 @@ use crate::components::text::inline_markup;
 /// The number of symptoms that a phone shows before the rest are expanded. It fills rows of two and of three.
 const VISIBLE_SYMPTOM_COUNT: usize = 6;
 
+/// The button beside *Begin*, which leads straight to the first stop of the first route.
+pub(super) fn first_route_button(context: &Context) -> Markup {
+    html! {
+        @if let Some(route) = context.course.routes.first() {
+            a.btn href=(route_links::href(context, &route.stops[0].target, Some(route))) {
+                @match route.minutes() {
+                    Some(minutes @ ..=90) => { "Or take " (round_to_five(minutes)) " minutes" }
+                    _ => "Or take a shorter route",
+                }
+            }
+        }
+    }
+}
+
+fn round_to_five(minutes: u32) -> u32 {
+    (minutes + 2).max(5) / 5 * 5
+}
+
 /// The lines under *Begin*: the size of the course, and links to the other starting points.
 pub(crate) fn summary(course: &Course) -> Markup {
     let mut minutes: Vec<u32> = course.lessons().map(|lesson| lesson.meta.minutes).collect();
     minutes.sort_unstable();
-    let round_to_five = |minutes: u32| (minutes + 2).max(5) / 5 * 5;
-    let route_label = course.routes.first().map(|route| match route.minutes() {
-        Some(minutes @ ..=90) => format!("{} minutes", round_to_five(minutes)),
-        _ => "a shorter route".to_owned(),
-    });
     let has_symptoms = !course.symptoms.is_empty();
-    if minutes.len() <= 1 && route_label.is_none() && !has_symptoms && course.repairs.is_empty() {
+    if minutes.len() <= 1 && !has_symptoms && course.repairs.is_empty() {
         return html! {};
     }
     html! {
@@ -41,16 +54,7 @@ pub(crate) fn summary(course: &Course) -> Markup {
                     }
                 }
             }
-            @if route_label.is_some() || has_symptoms {
-                span {
-                    "Or "
-                    @if let Some(route_label) = &route_label {
-                        "take " a href="#ways-in" { (route_label) } @if has_symptoms { ", or " }
-                    }
-                    @if has_symptoms { a href="#symptoms" { "start from a symptom" } }
-                    "."
-                }
-            }
+            @if has_symptoms { span { "Chasing a bug? " a href="#symptoms" { "Start from a symptom" } "." } }
             @if course.repairs.iter().any(|repair| repair.exercise.schedules.raft_stage.is_none()) {
                 span {
                     "Prefer code? " a href="#repairs" { "Repair a broken protocol" }
@@ -84,10 +88,10 @@ fn route_card(context: &Context, route: &Route) -> Markup {
     let authored = |text: &str| context.text_of(text, inline_markup(text));
     let stops = html! {
         ol.listing {
-            @for Stop { target, question } in &route.stops {
+            @for Stop { target, question, .. } in &route.stops {
                 li {
                     a.listed href=(link(target)) {
-                        b { (target.number) } " "
+                        b { (target.lesson_number) } " "
                         span { (route_links::target_title(context, target)) } " " small { (target_duration(target)) }
                         @if let Some(question) = question { " " em { (authored(question)) } }
                     }
@@ -99,7 +103,7 @@ fn route_card(context: &Context, route: &Route) -> Markup {
                 @if target.section.is_some() {
                     span { "Start with “" (route_links::target_title(context, target)) "”" }
                 } @else {
-                    "Start with lesson " (target.number)
+                    "Start with lesson " (target.lesson_number)
                 }
             }
         }
@@ -176,7 +180,7 @@ pub(super) fn symptoms(context: &Context) -> Markup {
                     a href=(route_links::href(context, target, None)) {
                         q { (context.text_of(text, inline_markup(text))) } " "
                         small {
-                            b { (target.number) } " "
+                            b { (target.lesson_number) } " "
                             span { (route_links::target_title(context, target)) } " "
                             span.min { (target_duration(target)) }
                         }

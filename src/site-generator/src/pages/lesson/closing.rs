@@ -4,15 +4,22 @@ use course::{Lesson, Source};
 use maud::{Markup, html};
 
 use crate::components::context::Context;
+use crate::components::report_link;
 use crate::components::text::lesson_html;
 use crate::outline;
 
-/// Renders review questions about other lessons, each with a collapsed answer.
+/// Renders review questions, each with a collapsed answer.
 pub(super) fn recall_questions(context: &Context, lesson: &Lesson) -> Markup {
     // A host's course may omit those lessons, or teach them later.
     let is_earlier = |id: &str| context.course.entry(id).is_some_and(|entry| entry.number <= lesson.meta.number);
     let are_earlier = lesson.page.recalls.iter().all(|recall| is_earlier(&recall.lesson));
-    let title = if are_earlier { "From earlier lessons" } else { "Related questions" };
+    let title = if lesson.page.recalls.iter().all(|recall| recall.lesson == lesson.id) {
+        "Check yourself"
+    } else if are_earlier {
+        "From earlier lessons"
+    } else {
+        "Related questions"
+    };
     html! {
         @if !lesson.page.recalls.is_empty() {
             (heading("from-before", title))
@@ -56,6 +63,21 @@ pub(super) fn sources(lesson: &Lesson) -> Markup {
         @if !lesson.meta.sources.is_empty() {
             (heading(outline::SOURCES_ANCHOR, "Sources and further reading"))
             ul.reading { @for source in &lesson.meta.sources { (citation(source)) } }
+        }
+    }
+}
+
+/// Renders the button that reopens the lesson's questions, and the link for reporting a problem.
+pub(super) fn actions(context: &Context, lesson: &Lesson) -> Markup {
+    let has_questions = lesson.page.predictions().next().is_some();
+    html! {
+        @if has_questions || context.course.authorship.report_url.is_some() {
+            p.lesson-actions {
+                @if has_questions {
+                    button.btn.needs-script type="button" data-ask-all { "Ask this lesson’s questions again" }
+                }
+                (report_link::render(context))
+            }
         }
     }
 }

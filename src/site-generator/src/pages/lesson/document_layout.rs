@@ -66,7 +66,7 @@ pub(super) fn sidebar(context: &Context, lesson: &Lesson) -> Markup {
     let language = context.language_of(&lesson.meta.title);
     let mut entries = Vec::new();
     for item in outline::items(lesson) {
-        if item.kind == Kind::Section {
+        if matches!(item.kind, Kind::Section | Kind::Closing) {
             entries.push(html! { li { a href={ "#" (item.anchor) } { (item.marked_title(language)) } } });
         }
         for (anchor, title) in item.html.split("<h3 ").skip(1).filter_map(subheading) {

@@ -6,7 +6,7 @@ use maud::{Markup, html};
 use crate::components::context::Context;
 use crate::components::format::roman_numeral;
 use crate::components::icons::icon;
-use crate::components::{navigation, route_links};
+use crate::components::{navigation, report_link, route_links};
 use crate::outline::{self, Kind};
 use crate::paths;
 
@@ -56,7 +56,7 @@ fn menu_entry(context: &Context, current: &Lesson, entry: &Entry) -> Markup {
 /// The menu of sections and challenges. A script keeps its label set to the section being read.
 fn section_menu(context: &Context, lesson: &Lesson) -> Markup {
     let mut items = outline::items(lesson);
-    items.retain(|item| matches!(item.kind, Kind::Section | Kind::Challenge));
+    items.retain(|item| matches!(item.kind, Kind::Section | Kind::Closing | Kind::Challenge));
     if items.is_empty() {
         return html! {};
     }
@@ -73,6 +73,7 @@ fn section_menu(context: &Context, lesson: &Lesson) -> Markup {
                             }
                         }
                     }
+                    @if context.course.authorship.report_url.is_some() { li.is-apart { (report_link::render(context)) } }
                 }
             }
         }
@@ -87,7 +88,7 @@ pub(super) fn previous_and_next(context: &Context, current: &Lesson) -> Markup {
     let link = |neighbour: Option<&Lesson>, label: &str, class: &str| {
         html! {
             @if let Some(lesson) = neighbour {
-                a class=(class) href=(context.links.to(&lesson.path())) {
+                a class=(class) href=(context.links.to(&lesson.path())) data-leads-to=(lesson.id) {
                     small {
                         (label) ": lesson " (lesson.meta.number)
                         @if lesson.meta.number.abs_diff(current.meta.number) > 1 { " (the gap is still to be written)" }

@@ -43,6 +43,7 @@ pub(super) fn render(context: &Context, lesson: &Lesson) -> Result<String, Error
             (article(context, lesson)?)
             // It follows the text, so that the skip link skips it. The header has the same links for the keyboard.
             @if is_document { (document_layout::sidebar(context, lesson)) }
+            (closing::actions(context, lesson))
             (print_options::render(&print_options::FOR_LESSON, &[lesson], &whole_course_link))
             (lesson_nav::previous_and_next(context, lesson))
         }
@@ -60,12 +61,10 @@ pub(super) fn article(context: &Context, lesson: &Lesson) -> Result<Markup, Erro
     }
     let practice = columns::split_off_section(&mut fragments, Practice::ANCHOR);
     let title = title::render(context, lesson).into_string();
-    // A newcomer on a phone should see a live picture before having to scroll.
-    let opening = if lesson.meta.number == 1 { Opening::FigureFirst } else { Opening::TextFirst };
     let body = if document_layout::is_document(context, lesson) {
         columns::arrange_document(&title, fragments)
     } else {
-        columns::arrange_lesson(&title, fragments, opening)
+        columns::arrange_lesson(&title, fragments, Opening::of(lesson))
     };
     let article = html! {
         (PreEscaped(body))

@@ -30,6 +30,8 @@ pub(super) fn render(context: &Context, lesson: &Lesson) -> Markup {
                 } @else {
                     (context.title(&context.course.title))
                 }
+                // `modules/resume.js` shows it over this line in a half-read lesson.
+                a.btn.is-main.resume.needs-script href="#text" hidden { "Continue at " span {} }
             }
             div {
                 h1 { (meta.title) }

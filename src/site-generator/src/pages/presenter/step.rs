@@ -19,10 +19,7 @@ pub(super) fn render(step: &Step, lesson: &Lesson, lesson_url: &str) -> Markup {
     html! {
         li data-section=(step.anchor) data-minutes=(step.minutes) {
             h3 {
-                a href={ (lesson_url) "#" (step.anchor) } target=(paths::PROJECTOR_WINDOW) {
-                    @if !step.number.is_empty() { span.no { (step.number) } " " }
-                    (step.title)
-                }
+                a href={ (lesson_url) "#" (step.anchor) } target=(paths::PROJECTOR_WINDOW) { (step.title) }
             }
             @for question in &step.questions { (poll(question, lesson)) }
             @for challenge in step.figures.iter().filter_map(RoomChallenge::from_figure) { (challenge.render(lesson)) }

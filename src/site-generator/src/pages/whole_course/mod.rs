@@ -97,7 +97,7 @@ fn section_list(context: &Context, lesson: &Lesson) -> Markup {
             @for section in &lesson.page.sections {
                 li {
                     a href={ "#" (lesson.id) "/" (section.anchor) } {
-                        b { (section.number) } " " (context.text_of(&lesson.meta.title, &section.title))
+                        (context.text_of(&lesson.meta.title, &section.title))
                     }
                 }
             }

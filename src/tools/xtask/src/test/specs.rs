@@ -18,6 +18,7 @@ const QUICK_TIER_SPECS: &[&str] = &[
     "dropped",
     "each-protocol",
     "first-repair",
+    "first-visit",
     "lesson-endings",
     "partition-by-mouse",
     "predict",

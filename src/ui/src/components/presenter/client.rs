@@ -230,7 +230,6 @@ pub(super) struct Screen {
 pub(super) struct Place {
     pub(super) page: String,
     pub(super) anchor: String,
-    pub(super) number: String,
     pub(super) title: String,
 }
 

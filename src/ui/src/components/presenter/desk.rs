@@ -133,7 +133,7 @@ fn Projector(presenter: Presenter) -> impl IntoView {
     let shows = move || {
         let room = room.read();
         let lab = room.screen.lab.as_ref().map(|lab| format!("{} at {} ms", lab.name, lab.ms));
-        let place = room.screen.place.as_ref().map(|place| format!("{} {}", place.number, place.title));
+        let place = room.screen.place.as_ref().map(|place| format!("“{}”", place.title));
         match projector_overlay_name(&room).or(lab.as_deref()).or(place.as_deref()).unwrap_or("no lesson") {
             what if room.has_screen => format!("The projector shows {}.", what.trim()),
             _ if room.screen.closed => String::new(),

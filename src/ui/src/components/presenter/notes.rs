@@ -150,11 +150,9 @@ impl Notes {
 
 impl Section {
     pub(super) fn place(&self) -> Place {
-        let number = text_of(&self.element, "h3 .no").unwrap_or_default();
-        let heading =
-            text_of(&self.element, "h3").filter(|_| !number.is_empty()).map(|heading| heading.replacen(&number, "", 1));
+        let heading = text_of(&self.element, "h3").filter(|_| self.anchor != "text");
         let title = heading.unwrap_or_else(|| attribute(&self.lesson, "data-title")).trim().to_owned();
-        Place { page: attribute(&self.lesson, "data-page"), anchor: self.anchor.clone(), number, title }
+        Place { page: attribute(&self.lesson, "data-page"), anchor: self.anchor.clone(), title }
     }
 
     /// Returns its address relative to the presenter's page.

@@ -4,7 +4,9 @@ mod challenge;
 mod comparison;
 mod drive;
 mod explain;
+mod following;
 mod headline;
+mod invitation;
 mod suggestions;
 
 use labs::{Lab, Size};

@@ -54,6 +54,7 @@ fn run_core_command(state: &LabState, command: CoreCommand) {
         CoreCommand::HealAll => _ = state.apply_action(Action::HealAll),
         CoreCommand::HealLast => state.heal_last_cut(),
         CoreCommand::IsolateLeader => state.isolate_leader(),
+        CoreCommand::AcceptInvitation => state.accept_invitation(),
     }
 }
 

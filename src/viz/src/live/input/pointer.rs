@@ -249,7 +249,7 @@ fn drag_for_target(handle: &LabHandle, e: &PointerEvent, thing: Selection) -> Op
     // Touch targets are larger than they look, so a swipe may start on any that isn't draggable.
     let is_free = (is_touch_event(e) && closest(e, ".can-move").is_none())
         || matches!(thing, Selection::Nothing | Selection::Link(..));
-    let ground = closest(e, ".stage-svg").is_some() && is_free;
+    let ground = closest(e, ".stage-svg, .invitation").is_some() && is_free;
     let at = stage_position(handle, e).filter(|_| ground)?;
     Some(if state.allows_cuts() { Drag::Stroke(Stroke::starting_at(at), false) } else { Drag::InVain(at) })
 }

@@ -82,12 +82,12 @@ fn render_form_placeholder(exercise: &HistoryExercise) -> Markup {
 }
 
 /// Renders the challenge's goals and hints.
-pub fn render_challenge(exercise: &HistoryExercise, challenge: &HistoryChallenge, number: &str) -> String {
+pub fn render_challenge(exercise: &HistoryExercise, challenge: &HistoryChallenge) -> String {
     let title = [&*exercise.id, "-challenge"].concat();
     let operations = if challenge.operations_max == 1 { "operation" } else { "operations" };
     let section = html! {
         section.challenge aria-labelledby=(title) data-challenge=(exercise.id) {
-            p.challenge-k { "Challenge " (number) span.was-passed data-was-passed hidden { (icon("ok")) "passed" } }
+            p.challenge-k { "Challenge " (exercise.number.replace('-', "·")) span.was-passed data-was-passed hidden { (icon("ok")) "passed" } }
             div {
                 h3 id=(title) { a href={ "#" (title) } { (words::render_caption(&challenge.goal)) } }
                 ul.goals data-part="goals" { (render_goals(exercise, &exercise.operations)) }

@@ -66,6 +66,7 @@ fn the_home_page_keeps_its_key_and_names_one_term_whatever_the_reader_does() {
         state.seek(Time(2_250_000 + step * 20_000));
         let leader = state.snapshot.get().leader().map(|leader| leader.id.into());
         match step {
+            0 => state.accept_invitation(),
             50 | 200 => assert!(state.apply_action(Action::HealAll)),
             120 => assert!(state.apply_action(Action::Isolate(leader.unwrap()))),
             300 => assert!(state.apply_action(Action::Crash(leader.unwrap()))),

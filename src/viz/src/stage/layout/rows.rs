@@ -13,6 +13,7 @@ use super::topology::hub_server;
 use super::{CutLine, LabelSide, Scene, Side};
 use crate::canvas::symbols::PERSON_HALF_SIZE;
 use crate::canvas::{Point, point};
+use crate::lab::invitation::SERVERS_CUT_OFF;
 use crate::lab::viewport::Viewport;
 
 /// The height of the line of indexes above the logs.
@@ -53,6 +54,8 @@ pub struct RowLayout {
     pub log_right: f32,
     /// The y of the border between two regions, unless a cut has moved their rows.
     pub region_border: Option<f32>,
+    /// The y of the cut that the home page invites.
+    pub invited_cut: Option<f32>,
 }
 
 impl RowLayout {
@@ -68,9 +71,10 @@ pub(super) fn lay_out_scene(view: &View, frame: Viewport) -> Scene {
     let parts = connected_components(view);
     let groups =
         if parts.len() > 1 { parts.clone() } else { incomplete_partition_sides(view).unwrap_or_else(|| parts.clone()) };
-    let regions = servers_of_two_regions(view);
-    let regions = regions.filter(|_| groups.len() < 2);
-    let (has_regions, mut groups) = (regions.is_some(), regions.unwrap_or(groups));
+    // Regions and an invited cut part the rows of a network that is whole.
+    let halves = if frame.invites_cut { Some(sides_of_invited_cut(view)) } else { servers_of_two_regions(view) };
+    let halves = halves.filter(|_| groups.len() < 2);
+    let (has_halves, mut groups) = (halves.is_some(), halves.unwrap_or(groups));
     // With five servers, the hub goes in the middle.
     let hub = (count == 5 && groups.len() == 1).then(|| hub_server(view)).flatten();
     if let Some(hub) = hub {
@@ -78,7 +82,7 @@ pub(super) fn lay_out_scene(view: &View, frame: Viewport) -> Scene {
         groups[0].insert(2, hub);
     }
     let gaps = groups.len().saturating_sub(1) as f32;
-    let (header, gap, row) = divide_height(view, height, gaps, parts.len() > 1 || has_regions);
+    let (header, gap, row) = divide_height(view, height, gaps, parts.len() > 1 || has_halves);
     let has_words = parts.len() > 1 && gap >= TIGHT_SIDE_GAP;
     let top = header + (height - header - row * count as f32 - gaps * gap) / 2.0;
     // A cut doesn't change the size of the rings, as long as they fit their rows.
@@ -137,7 +141,8 @@ pub(super) fn lay_out_scene(view: &View, frame: Viewport) -> Scene {
             one_way_origin: barred,
         })
     };
-    let region_border = if has_regions { cuts.pop() } else { None };
+    let border = if has_halves { cuts.pop() } else { None };
+    let (invited_cut, region_border) = if frame.invites_cut { (border, None) } else { (None, border) };
     let cuts: Vec<_> = cuts.into_iter().filter_map(line).collect();
     let clients = place_clients(view, &at, &groups, &spans);
     let (highest, lowest) = if clients.len() <= 2 || clients.len() == 3 && row >= 52.0 {
@@ -154,7 +159,7 @@ pub(super) fn lay_out_scene(view: &View, frame: Viewport) -> Scene {
         point(at.x, at.y + most.max(0.0).copysign(shift))
     };
     at.extend(clients.iter().map(shifted));
-    let rows = Some(RowLayout { top, height: row, log_left, log_right: width - 5.0, region_border });
+    let rows = Some(RowLayout { top, height: row, log_left, log_right: width - 5.0, region_border, invited_cut });
     Scene {
         viewport: frame,
         positions: at,
@@ -212,6 +217,11 @@ fn incomplete_partition_sides(view: &View) -> Option<Vec<Vec<ProcessId>>> {
         }
     }
     Some(groups)
+}
+
+fn sides_of_invited_cut(view: &View) -> Vec<Vec<ProcessId>> {
+    let (cut_off, rest) = view.nodes.split_at(SERVERS_CUT_OFF);
+    [cut_off, rest].map(|side| side.iter().map(|node| node.id).collect()).to_vec()
 }
 
 /// Returns the servers of each region, if there are two. Without leaders, a server's epoch is its region.

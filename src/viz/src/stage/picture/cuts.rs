@@ -5,7 +5,7 @@ use sim::Initiator;
 
 use super::Picture;
 use crate::canvas::fingerprint::{fingerprint, hash_point};
-use crate::canvas::{Anchor, Canvas, Label, Priority, Rect, TextStyle, line_path};
+use crate::canvas::{Anchor, Canvas, Label, Point, Priority, Rect, TextStyle, line_path, point};
 use crate::dom::number::{Coord, whole_ms};
 use crate::stage::layout::CutLine;
 
@@ -23,11 +23,33 @@ pub(super) fn cut_keys(pic: &Picture) -> Vec<(u32, u64)> {
             ]),
         )
     };
-    pic.scene.cuts.iter().enumerate().map(of).collect()
+    let invited = invited_cut(pic).map(|(_, to)| (u32::MAX, hash_point(to)));
+    pic.scene.cuts.iter().enumerate().map(of).chain(invited).collect()
+}
+
+/// Returns the ends of the cut that the home page invites.
+fn invited_cut(pic: &Picture) -> Option<(Point, Point)> {
+    let y = pic.scene.rows?.invited_cut?;
+    Some((point(-8.0, y), point(pic.scene.viewport.size().0 - 14.0, y)))
+}
+
+/// Draws the invited cut. The button that makes it lies over the picture.
+fn draw_invited_cut((from, to): (Point, Point)) -> Markup {
+    html! { g.invited-cut { path.cut-line d=(line_path(from, to)) {} (draw_scissors(from, to)) (draw_cut_to_title(from)) } }
+}
+
+fn draw_scissors(from: Point, to: Point) -> Markup {
+    html! {
+        g transform={ "translate(" (Coord(to.x)) " " (Coord(to.y)) ") rotate(" (Coord(from.direction_degrees(to) - 90.0)) ")" } {
+            path.scissors d="M-4.6 6.5 3.4-15M4.6 6.5-3.4-15" {}
+            circle.scissors cx="-6.4" cy="10.6" r="4.4" {}
+            circle.scissors cx="6.4" cy="10.6" r="4.4" {}
+        }
+    }
 }
 
 pub(super) fn draw_cut(pic: &Picture, nth: usize, canvas: &mut Canvas) -> Markup {
-    let mark = &pic.scene.cuts[nth];
+    let Some(mark) = pic.scene.cuts.get(nth) else { return invited_cut(pic).map(draw_invited_cut).unwrap_or_default() };
     // The label goes beside a cut's last line, because a later line would run through it.
     let last = pic.scene.cuts.iter().rposition(|c| c.event == mark.event) == Some(nth);
     if pic.scene.has_ring() {
@@ -51,14 +73,10 @@ pub(super) fn draw_cut(pic: &Picture, nth: usize, canvas: &mut Canvas) -> Markup
             path.cut-gap d=(path) {}
             path.cut-line d=(path) {}
             @if mark.is_straight() {
-                g transform={ "translate(" (Coord(mark.to.x)) " " (Coord(mark.to.y)) ") rotate(" (Coord(mark.from.direction_degrees(mark.to) - 90.0)) ")" } {
-                    path.scissors d="M-4.6 6.5 3.4-15M4.6 6.5-3.4-15" {}
-                    circle.scissors cx="-6.4" cy="10.6" r="4.4" {}
-                    circle.scissors cx="6.4" cy="10.6" r="4.4" {}
-                }
+                (draw_scissors(mark.from, mark.to))
                 (draw_one_way_arrowhead(mark))
                 circle.hit.is-scissors data-heal cx=(Coord(mark.to.x)) cy=(Coord(mark.to.y)) r="20" { title { "Heal this cut" } }
-                @if pic.is_hero && nth == 0 && pic.scene.rows.is_some() { (draw_cut_to_title(mark)) }
+                @if pic.is_hero && nth == 0 && pic.scene.rows.is_some() { (draw_cut_to_title(mark.from)) }
             }
             path.link-hit data-heal d=(path) {}
         }
@@ -66,11 +84,11 @@ pub(super) fn draw_cut(pic: &Picture, nth: usize, canvas: &mut Canvas) -> Markup
 }
 
 /// Extends the home page's first cut left and up into the title, which the CSS positions.
-fn draw_cut_to_title(mark: &CutLine) -> Markup {
+fn draw_cut_to_title(from: Point) -> Markup {
     // It stays above the text under the title.
-    let (y, level) = (mark.from.y, mark.from.y.clamp(172.0, 196.0));
+    let (y, level) = (from.y, from.y.clamp(172.0, 196.0));
     html! {
-        path.to-title d={ "M" (Coord(mark.from.x)) " " (Coord(y)) "C-36 " (Coord(y)) "-14 " (Coord(level)) "-44 " (Coord(level)) "H-236Q-274 " (Coord(level)) "-271 140" } {}
+        path.to-title d={ "M" (Coord(from.x)) " " (Coord(y)) "C-36 " (Coord(y)) "-14 " (Coord(level)) "-44 " (Coord(level)) "H-236Q-274 " (Coord(level)) "-271 140" } {}
     }
 }
 

@@ -103,6 +103,7 @@ impl Picture {
     /// Builds the picture for a viewport. It reuses the layout of `last` if that is unchanged, as it usually is.
     pub(crate) fn of(state: &LabState, frame: Viewport, last: Option<&Self>) -> Self {
         let snapshot = state.snapshot.get();
+        let frame = frame.inviting_cut(state.invites_cut());
         if let Some(Illustration { arrangement, markup, overlay, .. }) = illustration::of(state, frame) {
             let scene = Arc::new((overlay.arrange)(&snapshot.view, frame, arrangement));
             return Self { illustration: Some((markup, overlay)), ..Self::with_scene(state, snapshot, scene, None) };
@@ -295,6 +296,7 @@ pub fn draw_request_queues(state: &LabState) -> Markup {
 /// Returns a live lab's layout, for hit testing. It has no links while an illustration is loading.
 pub fn scene_of(state: &LabState) -> Scene {
     let (snapshot, frame) = (state.snapshot.get_untracked(), state.viewport.get_untracked());
+    let frame = frame.inviting_cut(state.invites_cut());
     match illustration::of(state, frame) {
         Some(illustration) => (illustration.overlay.arrange)(&snapshot.view, frame, illustration.arrangement),
         None if illustration::is_loading(state) => Scene { links: Vec::new(), ..Scene::of(&snapshot.view, frame) },
@@ -494,6 +496,11 @@ pub(crate) fn draw_rows_without_network(state: &LabState) -> Markup {
 
 /// Draws a run's stage as a non-interactive image.
 pub(crate) fn draw_static_stage(view: &View, has_queues: bool, frame: Viewport) -> Markup {
+    draw_as_image(&Picture::non_interactive(view, has_queues, frame))
+}
+
+/// Draws a picture without its buttons.
+pub(crate) fn draw_as_image(picture: &Picture) -> Markup {
     const POSTER_REPLACEMENTS: [(&str, &str); 6] = [
         ("role=\"button\"", "aria-hidden=\"true\""),
         ("role=\"group\"", "role=\"img\""),
@@ -502,10 +509,7 @@ pub(crate) fn draw_static_stage(view: &View, has_queues: bool, frame: Viewport) 
         ("data-process=", "data-id="),
         ("data-link=", "data-of="),
     ];
-    let mut marks = Picture::non_interactive(view, has_queues, frame)
-        .draw_svg("is-still")
-        .into_string()
-        .replace("tabindex=\"0\"", "");
+    let mut marks = picture.draw_svg("is-still").into_string().replace("tabindex=\"0\"", "");
     for (live, still) in POSTER_REPLACEMENTS {
         marks = marks.replace(live, still);
     }

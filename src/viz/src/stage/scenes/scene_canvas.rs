@@ -112,9 +112,15 @@ impl<'a> SceneCanvas<'a> {
 
     pub(super) fn into_illustration(mut self) -> Illustration {
         self.canvas.add_markup(&self.badges);
-        let memory = self.state.anchor_memory("scene");
+        let (memory, has_time_axis) = (self.state.anchor_memory("scene"), self.canvas.has_time_axis);
         let markup = html! { g.illustration { (self.finish(&mut memory.borrow_mut())) } }.into_string();
-        Illustration { arrangement: self.arrangement, markup, legend_entries: self.legend_entries, overlay: &OVERLAY }
+        Illustration {
+            arrangement: self.arrangement,
+            markup,
+            legend_entries: self.legend_entries,
+            has_time_axis,
+            overlay: &OVERLAY,
+        }
     }
 
     /// Returns the first value on a desk, and the second on a phone.

@@ -126,20 +126,18 @@ fn violation_label(scale: TimelineScale, marks: &[Mark<'_>], upcoming: &[(Time, 
 pub(super) const SKIP: &str = "skip";
 
 /// Returns the words that follow [`SKIP`] in each wording of that button, longest first.
-pub(super) fn skip_objects(action: &str) -> [String; 3] {
-    [[" this ", action].concat(), [" ", action].concat(), String::new()]
+pub(super) fn skip_objects(action: &str) -> [String; 2] {
+    [[" this ", action].concat(), [" ", action].concat()]
 }
 
-/// Returns the label of a button that skips an action. Only the next action and those at the edge shrink to `skip`.
+/// Returns the label of a button that skips an action. At the edge it goes before its stem.
 fn upcoming_label(scale: TimelineScale, (at, action): &(Time, String), priority: Priority) -> Label {
     let (x, style) = (scale.x_px(*at), TextStyle::MUTED);
-    let [whole, brief, _] = skip_objects(action).map(|object| [SKIP, &object].concat());
+    let [whole, brief] = skip_objects(action).map(|object| [SKIP, &object].concat());
     let [after, before] = beside_stem(x);
     let is_at_edge = x + STEM_GAP + Metrics::DESK.width(style, &brief) > scale.width_px;
-    let short = if is_at_edge || priority == Priority::High { SKIP } else { "" };
-    let label = Label::new(style, &[&*whole, &brief, short]).priority(priority).key(at.0 | (1 << 62)).at(after);
-    let has_room_after = x + STEM_GAP + Metrics::DESK.width(style, short) <= scale.width_px;
-    if is_at_edge && (priority == Priority::Low || !has_room_after) { label.at(before) } else { label }
+    let label = Label::new(style, &[whole, brief]).priority(priority).key(at.0 | (1 << 62)).at(after);
+    if is_at_edge { label.at(before) } else { label }
 }
 
 #[cfg(test)]

@@ -258,7 +258,8 @@ impl ReplicaScene {
                 Label::new(TextStyle::FAINT, &[text]).at(anchor(point(x, self.rows.top - 9.0))).priority(priority),
             );
         };
-        for column in self.columns.iter().filter(|column| column.is_full || column.first == 1) {
+        let numbered = if self.is_introductory { &[] } else { &self.columns[..] };
+        for column in numbered.iter().filter(|column| column.is_full || column.first == 1) {
             let mut text = column.first.to_string();
             if column.last > column.first {
                 text = [&text, "–", &column.last.to_string()].concat();
@@ -266,7 +267,7 @@ impl ReplicaScene {
             let priority = if column.is_full { Priority::Normal } else { Priority::Low };
             add(&text, Anchor::middle, column.left + column.width / 2.0, priority);
         }
-        if !self.columns.is_empty() {
+        if !numbered.is_empty() {
             add("entry", Anchor::end, self.entries_left - 14.0, Priority::Low);
         }
         html! { g { @if let Some(majority) = self.connected_majority() { (self.draw_majority_area(majority)) } } }

@@ -92,6 +92,7 @@ fn draw_service_status(canvas: &mut SceneCanvas<'_>, view: &SitesView, y: f32) {
 
 fn draw_calendar_axis(canvas: &mut SceneCanvas<'_>, axis: Scale, y: f32) {
     let Some(calendar) = canvas.view.calendar else { return };
+    canvas.has_time_axis = true;
     let periods = calendar.periods();
     let pitch = (axis.end - axis.start) / periods.len() as f32;
     let widest = periods.iter().map(|(_, name)| canvas.text_width(TextStyle::FAINT, name)).fold(0.0, f32::max);

@@ -152,6 +152,7 @@ impl TimeAxis {
             let scale = Scale::new((self.start.0 as f32, self.start.0 as f32 + self.length), self.left, self.right);
             let step = scale.tick_step(48.0).max(1_000);
             let (unit, name) = if step < 1_000_000 { (1_000, "ms") } else { (1_000_000, "s") };
+            canvas.has_time_axis = true;
             return canvas.draw_x_axis(scale, y, step, &|us| format!("{} {name}", us / unit));
         }
         let (busy, end) = (&self.stretches.busy, last_activity(view));

@@ -1,0 +1,82 @@
+//! A lab that the reader hasn't touched follows the text: it goes to the answer of each question that they scroll past.
+
+use core::cell::{Cell, RefCell};
+
+use reactive_graph::prelude::*;
+use sim::{Span, Time};
+
+use super::state::{LabState, Selection};
+
+/// The real time that a lab takes to get there, in ms. Skimming through the run also spreads the simulation over frames.
+const GLIDE_MS: f64 = 700.0;
+
+#[derive(Default)]
+struct Following {
+    /// The moments that answer the lesson's questions.
+    answers: RefCell<Vec<Time>>,
+    glide: Cell<Option<Glide>>,
+}
+
+#[derive(Clone, Copy)]
+struct Glide {
+    from: Time,
+    to: Time,
+    began_ms: f64,
+    /// The moment that it has brought the lab to.
+    reached: Time,
+}
+
+impl LabState {
+    /// Records the moments at which the text may leave the lab, besides the one that it opens at.
+    pub(crate) fn set_answer_times(&self, answers: Vec<Time>) {
+        self.extensions.get_or_default::<Following>().answers.replace(answers);
+    }
+
+    /// Whether the lab shows the lesson's run, paused where the text has left it, with nothing selected or open.
+    pub(crate) fn is_untouched(&self) -> bool {
+        let (following, now) = (self.extensions.get_or_default::<Following>(), self.now());
+        let is_where_left = now == self.lab().poster
+            || following.answers.borrow().contains(&now)
+            || following.glide.get().is_some_and(|glide| glide.reached == now);
+        is_where_left
+            && self.is_lesson_run.get()
+            && !self.playing.get_untracked()
+            && self.selection.get_untracked() == Selection::Nothing
+            && self.open_sheet.get_untracked().is_none()
+            && self.why_event.get_untracked().is_none()
+            && self.picked_sides.with_untracked(Option::is_none)
+    }
+
+    /// Whether the lab is on its way to a moment of the text.
+    pub(crate) fn is_following_text(&self) -> bool {
+        self.extensions.get_or_default::<Following>().glide.get().is_some()
+    }
+
+    /// Starts moving an untouched lab to a moment. [`Self::glide`] does the moving.
+    pub(crate) fn follow_text(&self, to: Time, now_ms: f64) {
+        let from = self.now();
+        let glide = (from != to && self.is_untouched()).then_some(Glide { from, to, began_ms: now_ms, reached: from });
+        self.extensions.get_or_default::<Following>().glide.set(glide);
+    }
+
+    /// Moves the lab one frame further, unless the reader has taken over. Returns whether it has further to go.
+    pub(crate) fn glide(&self, now_ms: f64, is_visible: bool) -> bool {
+        let following = self.extensions.get_or_default::<Following>();
+        let Some(glide) = following.glide.get() else { return false };
+        if !self.is_untouched() {
+            following.glide.set(None);
+            return false;
+        }
+        let share = (now_ms - glide.began_ms) / GLIDE_MS;
+        // Going back would show the answer for longer.
+        let is_last = share >= 1.0 || !is_visible || self.reduced_motion.get() || glide.to < glide.from;
+        let reached =
+            if is_last { glide.to } else { glide.from + Span((glide.to.since(glide.from).0 as f64 * share) as u64) };
+        following.glide.set(Some(Glide { reached, ..glide }));
+        self.seek(reached);
+        if is_last {
+            following.glide.set(None);
+        }
+        !is_last
+    }
+}

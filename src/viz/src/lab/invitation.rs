@@ -1,0 +1,98 @@
+//! The home page's healthy cluster invites one cut, and then says what that cut did.
+
+use labs::LessonSentence;
+use model::view::{NodeView, Role};
+use model::words::{join_with_and, spell_number};
+use reactive_graph::prelude::*;
+use sim::{Action, Initiator, ProcessId, Span, Target};
+
+use super::state::LabState;
+
+/// The invited cut separates the first two of five servers, with the first client, from the rest.
+pub(crate) const SERVERS_CUT_OFF: usize = 2;
+const SERVERS: usize = 5;
+
+/// The cluster runs for this long by itself, in µs of real time, so that it needs no button to pause it.
+const OPENING_US: u64 = 4_500_000;
+/// With reduced motion, a first fault is followed by a jump of this length instead of by playback.
+const AFTERMATH: Span = Span::from_millis(800);
+
+impl LabState {
+    /// Whether this is a home page's cluster that the lesson leaves alone.
+    pub(crate) fn has_invitation(&self) -> bool {
+        let scenario = &self.lab().scenario;
+        self.snapshot.with_untracked(|snapshot| self.is_introductory(&snapshot.view))
+            && self.allows_cuts()
+            && scenario.nodes.len() == SERVERS
+            && scenario.script.is_empty()
+    }
+
+    /// Whether the invitation is open: nothing has been done to the run yet.
+    pub(crate) fn invites_cut(&self) -> bool {
+        self.has_invitation() && self.with_script(<[_]>::is_empty)
+    }
+
+    /// Starts the playback with which a home page opens.
+    pub(crate) fn play_opening(&self) {
+        let slowdown = self.lab().slowdown;
+        let end = self.now() + Span(OPENING_US / u64::from(slowdown.max(1)));
+        self.play_to(self.has_invitation().then_some((end, slowdown)));
+    }
+
+    /// Whether the invitation is open, and nothing but the opening has played.
+    pub(crate) fn is_still_opening(&self) -> bool {
+        self.invites_cut() && (!self.playing.get_untracked() || self.play_until.get().is_some())
+    }
+
+    /// Makes the invited cut.
+    pub(crate) fn accept_invitation(&self) {
+        let mut groups: Vec<Vec<Target>> = vec![Vec::new(); 2];
+        for id in 0..SERVERS + self.lab().scenario.clients.len() {
+            let is_cut_off = id < SERVERS_CUT_OFF || id == SERVERS;
+            groups[usize::from(!is_cut_off)].push(ProcessId(id as u8).into());
+        }
+        self.apply_action(Action::Partition { groups });
+    }
+
+    /// Shows what follows from the reader's first action, since they haven't met Play yet.
+    pub(super) fn play_aftermath(&self) {
+        if self.reduced_motion.get() {
+            self.skip_ahead(AFTERMATH);
+        } else {
+            self.play_to(None);
+        }
+    }
+
+    /// Says what a partition did, for as long as it is all that the reader has done to an inviting cluster.
+    pub(crate) fn first_cut_sentence(&self) -> Option<LessonSentence> {
+        let snapshot = self.snapshot.get();
+        let view = &snapshot.view;
+        let is_only_action = self.with_script(|script| matches!(script, [only] if only.by == Initiator::Reader));
+        let [cut] = &view.cuts[..] else { return None };
+        let servers = |side: &[ProcessId]| side.iter().filter_map(|id| snapshot.node(*id)).collect::<Vec<_>>();
+        let mut sides: Vec<Vec<&NodeView>> = cut.sides.iter().map(|side| servers(side)).collect();
+        if sides.first()?.len() > sides.last()?.len() {
+            sides.reverse();
+        }
+        let [few, most] = &sides[..] else { return None };
+        if !self.has_invitation() || !is_only_action || few.is_empty() || few.len() + most.len() != SERVERS {
+            return None;
+        }
+
+        let leader =
+            |side: &[&NodeView]| side.iter().find(|node| node.role == Role::Leader).map(|node| node.name.clone());
+        let names: Vec<String> = few.iter().map(|node| ["*", &node.name, "*"].concat()).collect();
+        let (others, why) = match (leader(few), leader(most)) {
+            (_, None) => ("can elect a new leader".to_owned(), ""),
+            (Some(_), Some(new)) => (["elected *", &new, "* and carry on"].concat(), "becomes leader"),
+            (None, Some(_)) => ("carry on".to_owned(), ""),
+        };
+        let text = format!(
+            "You cut off {}. Without a majority {} can’t save a write, but the other {} {others}.",
+            join_with_and(&names),
+            if few.len() == 1 { "it" } else { "they" },
+            spell_number(most.len(), 9),
+        );
+        Some(LessonSentence { at: view.at, text, why: why.to_owned(), ..LessonSentence::default() })
+    }
+}

@@ -1,0 +1,62 @@
+//! A lab that follows the text to a question's answer.
+
+use sim::Action;
+
+use super::*;
+use crate::lab::state::Selection;
+
+const ANSWER: Time = Time(5_000_000);
+
+/// Returns a lab that the text has just asked to go from its opening moment to the answer.
+fn following(prepare: impl FnOnce(&LabState)) -> LabState {
+    let state = parted();
+    state.seek(state.lab().poster);
+    state.set_answer_times(vec![ANSWER]);
+    prepare(&state);
+    state.follow_text(ANSWER, 0.0);
+    state
+}
+
+#[test]
+fn an_untouched_lab_glides_to_the_answer_and_jumps_back() {
+    let state = following(|_| {});
+    assert!(state.glide(350.0, true));
+    assert!(state.lab().poster < state.now() && state.now() < ANSWER);
+    assert!(!state.glide(700.0, true));
+    assert_eq!((state.now(), state.is_untouched()), (ANSWER, true));
+
+    state.follow_text(state.lab().poster, 1_000.0);
+    assert!(!state.glide(1_001.0, true));
+    assert_eq!(state.now(), state.lab().poster);
+}
+
+#[test]
+fn with_reduced_motion_or_out_of_sight_it_jumps() {
+    for (is_reduced, is_visible) in [(true, true), (false, false)] {
+        let state = following(|state| state.reduced_motion.set(is_reduced));
+        assert!(!state.glide(1.0, is_visible));
+        assert_eq!(state.now(), ANSWER);
+    }
+}
+
+#[test]
+fn a_lab_that_the_reader_has_changed_or_is_using_stays_where_it_is() {
+    let uses: [fn(&LabState); 5] = [
+        |state| assert!(state.apply_action(Action::Crash(ProcessId(0).into()))),
+        |state| state.set_setting("raft.pre_vote", "true").unwrap(),
+        |state| state.pause_at(ms(4_000)),
+        |state| state.toggle_play(),
+        |state| state.select(Selection::Process(ProcessId(1))),
+    ];
+    for use_lab in uses {
+        // Before the text moves on, and while the lab is on its way.
+        let gliding = following(|_| {});
+        gliding.glide(100.0, true);
+        use_lab(&gliding);
+        for state in [following(use_lab), gliding] {
+            let left_at = state.now();
+            assert!(!state.glide(1_000.0, true));
+            assert_eq!(state.now(), left_at);
+        }
+    }
+}
