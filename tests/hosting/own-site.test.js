@@ -5,6 +5,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
 import { launch, visit } from '../browser/lib/browser.js';
+import { mount } from '../browser/lib/plate.js';
 import { says } from '../browser/lib/room.js';
 import { startCourse } from './own-course.js';
 import { files, packaged } from './packaged.js';
@@ -63,6 +64,49 @@ test('a document is laid out wide, found in any language, and published without 
   for (const word of ['Größenänderung', 'डेटाबेस', '障害', 'データベース']) await search(word, 'a[lang="de"]', word);
   await search('clocks', 'a:not([lang])', 'lock');
   assert.deepEqual([record.errors, record.breaches], [[], []]);
+});
+
+test('a report is prefilled with the section and a run that opens, and nothing is sent', async (t) => {
+  const course = startCourse(t, join(packaged, 'cutset'));
+  course.write(
+    'course.toml',
+    'title = "Ours"\nlessons = ["electing-a-leader"]\nreport_url = "https://example.org/new"',
+  );
+  const server = await course.serve();
+  const browser = await launch();
+  t.after(() => browser.close());
+  const lesson = server.at('lessons/electing-a-leader/');
+  const { page, record } = await visit(browser, lesson);
+  const reportOf = async (link) => {
+    await link.focus();
+    return Object.fromEntries(new URL(await link.getAttribute('href')).searchParams);
+  };
+  const plate = await mount(page, 'two-leaders');
+  await plate.to('E', 'crash');
+  await page.getByText('Two perfectly healthy machines').evaluate((text) => getSelection().selectAllChildren(text));
+  const { title, body } = await reportOf(page.locator('.lesson-actions [data-report]'));
+  assert.equal(title, 'A problem: Electing a leader: Cut off the leader');
+  assert.ok(body.includes(`Section: ${lesson}#cut-the-leader-away\nText: “Two perfectly healthy`), body);
+  const opened = await visit(browser, /^Run: (\S+)$/m.exec(body)[1]);
+  await (await mount(opened.page, 'two-leaders')).until('the crash', ({ nodes }) => nodes.E.role === 'down');
+
+  await page.evaluate(() => getSelection().removeAllRanges());
+  await page.locator('#incident').evaluate((heading) => heading.scrollIntoView());
+  await page.locator('.toc summary').click();
+  assert.match((await reportOf(page.locator('.toc [data-report]'))).body, /#incident\n/);
+  assert.deepEqual([record.errors, record.requests.filter((url) => url.includes('example.org'))], [[], []]);
+
+  await page.keyboard.press('Escape');
+  await page.evaluate(() => {
+    Object.defineProperty(Node.prototype, 'nodeValue', {
+      set() {
+        throw new Error('a bug');
+      },
+    });
+  });
+  await plate.press('play');
+  const crash = await reportOf(plate.root.locator('.plate-note [data-report]'));
+  assert.match(`${crash.title}\n${crash.body}`, /^A lab crashed: .*Cut off the leader[^]*\nRun: \S+run=/);
 });
 
 test('a strict build accepts a copy without a section that a stock lesson links to', (t) => {

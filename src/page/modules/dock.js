@@ -82,7 +82,8 @@ const hasLeft = ({ plate, place, pressed, isBelow, covered }) => {
   const edge = isOneColumn() ? box(plate).bottom : box(plate).top;
   const isBack = isBelow ? own.top < edge : own.top > 0;
   const hasReadOn = covered.length > 0 ? control.bottom < edge || control.top > innerHeight : control.bottom < -innerHeight / 2;
-  return isBack || hasReadOn || text.bottom < edge || text.top > innerHeight || otherLabsInSight(plate).some(one => !covered.includes(one));
+  // The answer to a question has a picture of its own.
+  return isBack || hasReadOn || Boolean(pressed.closest('.predict[data-state]')) || text.bottom < edge || text.top > innerHeight || otherLabsInSight(plate).some(one => !covered.includes(one));
 };
 
 addEventListener('scroll', () => { if (docked && scrollY !== docked.scrolled && hasLeft(docked)) undock(); }, { passive: true });

@@ -1,7 +1,7 @@
 // @ts-check
 // A lesson's questions. One is settled when its lab reaches the answer (`data-met`), or when its veil lifts.
 //
-// Its lab listens to the events `settled`, `unsettled` and `reopened`, and follows the last question with `data-passed`.
+// Its lab listens to the events `settled`, `unsettled` and `reopened`, and follows the last question with `data-read-past`.
 import { stable } from './common.js';
 import { progress } from './progress.js';
 import { attachVeil } from './veil.js';
@@ -32,16 +32,16 @@ class Question {
     this.isBusy = false;
     const play = /** @type {HTMLElement} */ (form.querySelector('.is-main'));
     this.veil = attachVeil(form.id, {
-      prompt: /** @type {HTMLElement} */ (form.querySelector('legend')),
+      prompt: /** @type {HTMLElement} */ (form.querySelector('.choices')),
       isLeft: (edge) =>
         !this.isBusy && !this.guess() && !this.isLinkedTo() && play.getBoundingClientRect().bottom < edge,
       onLift: (how) => this.pass(how),
       onReturn: () => this.reopen('unsettled'),
     });
-    this.answerHead = this.veil?.element.querySelector('[data-yours]') ?? null;
     const answer = this.veil?.element.querySelector('[data-answer]')?.getAttribute('data-answer');
     this.answer = this.inputs.find((input) => input.value === answer);
-    this.openTexts = { status: this.status.textContent, answerHead: this.answerHead?.textContent ?? '' };
+    this.statusWhenOpen = this.status.textContent;
+    this.playLabel = play.textContent;
   }
 
   guess() {
@@ -70,6 +70,9 @@ class Question {
     const { form, plate } = this;
     new MutationObserver(() => form.hasAttribute('data-met') && this.settle()).observe(form, {
       attributeFilter: ['data-met'],
+    });
+    form.addEventListener('change', () => {
+      if (!this.isBusy) this.status.textContent = `Now press “${this.playLabel}”.`;
     });
     plate?.addEventListener('click', () => (this.isBusy = true));
     form.addEventListener('click', ({ target }) => {
@@ -107,7 +110,7 @@ class Question {
       this.status.setAttribute('aria-live', 'off');
       this.showVerdict();
     }
-    form.setAttribute('data-passed', '');
+    form.setAttribute('data-read-past', '');
     form.dispatchEvent(new Event('settled'));
   }
 
@@ -117,16 +120,16 @@ class Question {
     if (form.dataset.state) return;
     progress.put('predicted', this.key, this.guess()?.value ?? '');
     veil?.lift();
-    const verdict = this.showVerdict();
-    const isSeen = !isAboutToBeCovered && (isInSight(this.status) || isInSight(this.answerHead));
-    if (this.guess() && !isSeen && veil && plate) showVerdictBar(verdict, veil.element, plate);
-    form.setAttribute('data-passed', '');
+    const { verdict, answerText } = this.showVerdict();
+    const isSeen = !isAboutToBeCovered && isInSight(this.status);
+    if (this.guess() && !isSeen && veil && plate) showVerdictBar({ verdict, answerText }, veil.element, plate);
+    form.setAttribute('data-read-past', '');
     form.dispatchEvent(new Event('settled'));
   }
 
-  /** Marks the guess and the answer, and returns the verdict. */
+  /** Marks the guess and the answer, and returns the verdict with the right choice's words. */
   showVerdict() {
-    const { form, answer, answerHead } = this;
+    const { form, answer } = this;
     const guess = this.guess();
     const isRunChanged = form.dataset.met === 'changed';
     const hadFocus = this.inputs.some((input) => input === document.activeElement);
@@ -138,18 +141,18 @@ class Question {
     if (hadFocus) form.focus({ preventScroll: true });
     this.openVerdictsOfHistory();
     const verdict = verdictOn(guess?.dataset.letter, answer?.dataset.letter, isRunChanged);
+    const answerText = answer?.parentElement?.querySelector('span')?.textContent ?? '';
     // A listener can't glance at the choices to see what the letter stands for.
-    const spoken = Object.assign(document.createElement('span'), { className: 'vh' });
-    spoken.textContent = ` ${answer?.parentElement?.querySelector('span')?.textContent ?? ''}`;
+    const spoken = Object.assign(document.createElement('span'), { className: 'vh', textContent: ` ${answerText}` });
     this.status.replaceChildren(verdict, spoken);
-    if (guess && answerHead) answerHead.textContent = verdict;
-    return verdict;
+    return { verdict, answerText };
   }
 
   /** @param {HTMLInputElement} input @param {boolean} isSettled @param {string} note */
   mark(input, isSettled, note) {
     input.disabled = isSettled;
     input.parentElement?.classList.toggle('is-so', isSettled && input === this.answer);
+    input.parentElement?.classList.toggle('is-wrong', isSettled && input.checked && (this.answer ?? input) !== input);
     input.parentElement?.querySelector('[data-note]')?.replaceChildren(note);
   }
 
@@ -160,15 +163,14 @@ class Question {
   /** @param {'unsettled' | 'reopened'} [event] The second also takes back the reader's changes to the lab. */
   reopen(event) {
     const { form, plate } = this;
-    for (const name of ['data-state', 'data-met', 'data-passed']) form.removeAttribute(name);
+    for (const name of ['data-state', 'data-met', 'data-read-past']) form.removeAttribute(name);
     // A lab that is left playing must not answer a question further down the page.
     const isAfterLab = Boolean(form.closest('.is-after'));
     form.toggleAttribute('data-unread', isAfterLab);
     for (const input of this.inputs) this.mark(input, false, '');
     if (!event) return;
-    this.status.textContent = this.openTexts.status;
+    this.status.textContent = this.statusWhenOpen;
     this.status.removeAttribute('aria-live');
-    this.answerHead?.replaceChildren(this.openTexts.answerHead);
     this.openVerdictsOfHistory(false);
     form.dispatchEvent(new Event(event));
     if (event === 'reopened' && !isAfterLab) plate?.removeAttribute('data-awake');

@@ -8,6 +8,8 @@ import { currentHeading, sectionHeadings } from './sections.js';
 
 /** A section counts once the page has rested in it for this long, and not while it flies past. */
 const REST_MS = 400;
+/** The longest title of a route that fits the home page's button. */
+const ROUTE_TITLE_MAX = 12;
 
 /** @param {string} lessonUrl @param {Bookmark} bookmark */
 const urlOf = (lessonUrl, { section, route }) => {
@@ -20,12 +22,10 @@ const urlOf = (lessonUrl, { section, route }) => {
 /** @param {{ search: string }} address */
 const routeIn = ({ search }) => new URLSearchParams(search).get('route') ?? '';
 
-/** Moves on to what the end of the lesson offers next, unless the reader is already some way into that. @param {string} lesson */
-const finish = (lesson) => {
+/** Moves on to what an ending offers next, unless the reader is already some way into that. @param {string} lesson @param {Element} ending */
+const finish = (lesson, ending) => {
   bookmarks.remove(lesson);
-  const links = /** @type {NodeListOf<HTMLAnchorElement>} */ (
-    document.querySelectorAll('.turn [data-leads-to]:not(.before)')
-  );
+  const links = /** @type {NodeListOf<HTMLAnchorElement>} */ (ending.querySelectorAll('[data-leads-to]:not(.before)'));
   const link = [...links].find((it) => it.offsetParent);
   const next = link?.dataset.leadsTo;
   if (!link || !next) return;
@@ -35,11 +35,19 @@ const finish = (lesson) => {
 
 /** @param {string} lesson */
 const record = (lesson) => {
-  if ((document.querySelector('.turn')?.getBoundingClientRect().top ?? Infinity) < innerHeight) return finish(lesson);
+  const [turn, summary] = ['.turn', '.is-summary.is-on'].map((selector) => document.querySelector(selector));
+  const hasReached = (/** @type {Element} */ part) => part.getBoundingClientRect().top < innerHeight;
+  if (turn && hasReached(turn)) return finish(lesson, turn);
+  const isRouteOver = summary && hasReached(summary);
+  if (isRouteOver && summary.getBoundingClientRect().bottom > 0) return finish(lesson, summary);
   const heading = currentHeading();
   // Opening a lesson at its top doesn't lose the place further down.
   const isAtTop = (!heading || heading === sectionHeadings[0]) && !location.hash;
-  const bookmark = { section: heading?.id ?? '', title: heading?.textContent ?? '', route: routeIn(location) };
+  const bookmark = {
+    section: heading?.id ?? '',
+    title: heading?.textContent ?? '',
+    route: isRouteOver ? '' : routeIn(location),
+  };
   bookmarks.put(lesson, (isAtTop && bookmarks.get(lesson)) || bookmark);
 };
 
@@ -88,7 +96,12 @@ export const offerOnHomePage = () => {
   const place = document.createElement('small');
   place.textContent = bookmark.title || (link.querySelector('span')?.textContent ?? '');
   begin.setAttribute('href', urlOf(link.href, bookmark));
-  begin.replaceChildren(`Continue with lesson ${link.querySelector('b')?.textContent} `, place);
+  const route = document.getElementById(`stops-${bookmark.route}`)?.parentElement?.querySelector('h3')?.textContent;
+  const isShort = route && route.length <= ROUTE_TITLE_MAX;
+  begin.replaceChildren(
+    isShort ? `Continue “${route}” ` : `Continue with lesson ${link.querySelector('b')?.textContent} `,
+    place,
+  );
 };
 
 if (here) {

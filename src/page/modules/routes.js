@@ -1,5 +1,5 @@
 // @ts-check
-// On a route, which the address names, Next leads to the route's next stop.
+// On a route, which the address names, the bar says where the reader is, and Next leads to the route's next stop.
 const route = new URLSearchParams(location.search).get('route');
-for (const link of document.querySelectorAll('.route-next')) link.classList.toggle('is-on', link.getAttribute('data-route') === route);
+for (const part of document.querySelectorAll('[data-route]')) part.classList.toggle('is-on', part.getAttribute('data-route') === route);
 if (document.querySelector('.turn > .route-next.is-on')) document.querySelector('.turn > .next')?.setAttribute('hidden', '');

@@ -5,12 +5,16 @@ import { root } from './common.js';
 /** Text is taken to be read once its top is this far up the window, as a share of the window's height. */
 export const READING_LINE = 0.6;
 /** A reader who scrolls back sooner than this has only overshot, and finds the veil again. */
-const READ_AFTER_MS = 1500;
+const READ_AFTER_MS = 2500;
+
+/** Browsers page down by about this share of the window. */
+const PAGE_STEP = 0.9;
+const MARGIN_PX = 16;
 
 /**
  * The question or the challenge that a veil belongs to.
  * @typedef {object} VeilOwner
- * @property {Element} prompt Its wording. The veil stays while this is in sight.
+ * @property {Element} prompt Its choices, or its goals and buttons. The veil stays while any of this is in sight.
  * @property {(edge: number) => boolean} isLeft Whether the reader has passed it by, even if the veil is still far below.
  * @property {(how: 'press' | 'scroll') => void} [onLift] Also called when the reader scrolls to text that is already shown.
  * @property {() => void} [onReturn] Called when the veil comes back by itself.
@@ -28,6 +32,27 @@ const isInRoom = () => root.matches('.has-room, .is-projector') || window.name =
 /** Returns the y in the window at which text goes under the bar. */
 const topEdge = () => Math.max(document.querySelector('.bar')?.getBoundingClientRect().bottom ?? 0, 0);
 
+// A whole page down could take a reader past text that they haven't been shown yet, so it stops at the top of that text.
+addEventListener('keydown', (event) => {
+  const { key, target } = event;
+  const isPageDown = key === 'PageDown' || (key === ' ' && !event.shiftKey);
+  if (
+    !isPageDown ||
+    event.defaultPrevented ||
+    isInRoom() ||
+    !(target instanceof Element) ||
+    target.closest('button, input, select, textarea, summary, dialog, .plate')
+  )
+    return;
+  const tops = [...document.querySelectorAll('[data-lesson] [data-veiled]:not([data-held])')].map(
+    (veil) => veil.getBoundingClientRect().top - topEdge() - MARGIN_PX,
+  );
+  const top = tops.find((it) => it > 1 && it < innerHeight * PAGE_STEP - topEdge());
+  if (top === undefined) return;
+  event.preventDefault();
+  scrollBy({ top });
+});
+
 /**
  * Returns the veil of a question or of a challenge, or nothing if it has none.
  * @param {string} ownerId
@@ -38,6 +63,7 @@ export const attachVeil = (ownerId, owner) => {
   if (!(element instanceof HTMLElement)) return undefined;
   let isPassed = false;
   let isLiftedForGood = false;
+  let isAskedFor = false;
   let readTimer = 0;
 
   const isScrolledPast = () => {
@@ -52,11 +78,11 @@ export const attachVeil = (ownerId, owner) => {
     readTimer = 0;
   };
   const lift = () => {
-    isLiftedForGood = true;
+    isLiftedForGood = isAskedFor = true;
     element.removeAttribute('data-veiled');
   };
   const lower = () => {
-    isPassed = isLiftedForGood = false;
+    isPassed = isLiftedForGood = isAskedFor = false;
     stopTimer();
     element.setAttribute('data-veiled', '');
   };
@@ -78,7 +104,7 @@ export const attachVeil = (ownerId, owner) => {
     }
     const { top, bottom } = element.getBoundingClientRect();
     if (!isPassed || top > innerHeight || bottom < 0) stopTimer();
-    else readTimer ||= setTimeout(lift, READ_AFTER_MS);
+    else readTimer ||= setTimeout(() => (isLiftedForGood = true), READ_AFTER_MS);
   });
 
   const button = element.querySelector('[data-lift]');
@@ -94,7 +120,11 @@ export const attachVeil = (ownerId, owner) => {
     const selection = getSelection();
     if (!selection?.isCollapsed && element.contains(selection?.anchorNode ?? null)) press();
   });
-  /** From now on, scrolling doesn't lift it. */
-  const hold = () => element.toggleAttribute('data-held', element.hasAttribute('data-veiled'));
+  /** From now on only a press lifts it, unless the reader is at its text or has asked for it. */
+  const hold = () => {
+    if (isPassed || isAskedFor) return;
+    lower();
+    element.setAttribute('data-held', '');
+  };
   return { element, lift, lower, hold };
 };

@@ -1,5 +1,5 @@
 // @ts-check
-// The verdict on a guess, at the bottom of the window, for a reader who can see neither the question nor its answer.
+// The verdict on a guess, at the bottom of the window, for a reader who can't see the question.
 
 /** @type {AbortController | undefined} */
 let shown;
@@ -24,25 +24,32 @@ export const goToAnswer = async (answer, plate) => {
 };
 
 /**
- * Shows the verdict until the reader presses anything, comes to the answer, or leaves the lab.
- * @param {string} verdict
+ * Shows the verdict until the reader presses anything, or has left the lab and its answer.
+ * @param {{ verdict: string, answerText: string }} texts
  * @param {HTMLElement} answer
  * @param {Element} plate
  */
-export const showVerdictBar = (verdict, answer, plate) => {
+export const showVerdictBar = ({ verdict, answerText }, answer, plate) => {
   shown?.abort();
   const controller = (shown = new AbortController());
   const { signal } = controller;
   const bar = Object.assign(document.createElement('p'), { className: 'verdict-bar' });
   const why = Object.assign(document.createElement('button'), { type: 'button', textContent: 'Read why' });
   why.addEventListener('click', () => goToAnswer(answer, plate));
-  bar.append(Object.assign(document.createElement('b'), { textContent: verdict }), why);
+  const words = document.createElement('span');
+  words.append(Object.assign(document.createElement('b'), { textContent: verdict }), ' ', answerText);
+  bar.append(words, why);
   (document.fullscreenElement === plate ? plate : document.body).append(bar);
 
   signal.addEventListener('abort', () => bar.remove());
+  const isInWindow = (/** @type {Element | null} */ part) => {
+    const box = part?.getBoundingClientRect();
+    return box && box.bottom > 0 && box.top < innerHeight;
+  };
   const onScroll = () => {
-    const { top, bottom } = plate.getBoundingClientRect();
-    if (isInSight(answer.querySelector('[data-yours]')) || bottom < 0 || top > innerHeight) controller.abort();
+    const text = answer.querySelector('.recall');
+    const hasReadOn = (text?.getBoundingClientRect().top ?? 0) < 0;
+    if (hasReadOn || !(isInWindow(plate) || isInWindow(text))) controller.abort();
   };
   addEventListener('scroll', onScroll, { signal, passive: true });
   // In the capture phase, because the press that led here may still be bubbling.

@@ -21,7 +21,7 @@ export async function bringToLife(page, lab) {
   const plate = page.locator(`figure.plate[data-plate="${lab}"]`);
   await plate.evaluate((root) => {
     root.setAttribute('data-awake', '');
-    for (const veil of document.querySelectorAll('[data-veiled]')) veil.setAttribute('data-held', '');
+    for (const veil of document.querySelectorAll('.veil-over')) veil.setAttribute('data-held', '');
   });
   await plate.scrollIntoViewIfNeeded();
   await plate.and(page.locator('[data-mounted]')).waitFor();

@@ -4,12 +4,10 @@
 export async function readOn(page) {
   await page.evaluate(() => {
     for (const form of document.querySelectorAll('.predict')) {
-      for (const type of ['settled', 'unsettled']) {
-        form.addEventListener(type, (event) => event.stopImmediatePropagation(), { capture: true });
-      }
+      form.addEventListener('settled', () => form.removeAttribute('data-read-past'), { capture: true });
     }
     for (const button of document.querySelectorAll('[data-veiled] [data-lift]')) button.click();
-    for (const form of document.querySelectorAll('.predict')) form.removeAttribute('data-passed');
+    for (const veil of document.querySelectorAll('.veil-over')) veil.setAttribute('data-held', '');
     for (const plate of document.querySelectorAll('.plate')) plate.setAttribute('data-awake', '');
     document.activeElement.blur();
   });

@@ -16,7 +16,7 @@ describe('the clients of the home page', () => {
     const { page, context } = await visit(browser, site.at(pages.home), { ...options, reducedMotion: 'reduce' });
     t.after(() => context.close());
     const plate = await mount(page, 'home');
-    await plate.press('heal');
+    for (const name of ['first-cut', 'heal']) await plate.press(name);
     return { page, plate };
   }
 

@@ -62,7 +62,7 @@ describe('the lessons', () => {
 
   test('no text shows above, below or beside an open sheet', async (t) => {
     const page = await open(t, pages.lesson, laptop);
-    await page.locator('button[value="skip"]').first().click();
+    await page.getByRole('button', { name: 'Show the answer' }).first().click();
     const plate = await mount(page, 'two-leaders');
     await plate.open('words');
     const isCovered = await plate.closer().evaluate((sheet) => {

@@ -161,7 +161,7 @@ describe('what is at stake', () => {
 
   test('a challenge is passed by its row, and only then is its solution told', async () => {
     const { page, plate, context } = await open('consistency/quorums/', 'miss-it-with-no-fault');
-    const solution = page.locator('[data-debrief="miss-it-with-no-fault"] p').first();
+    const solution = page.locator('[data-veil-of="miss-it-with-no-fault"]:not([data-veiled])');
     await press(plate.root, 'Mia writes');
     await press(plate.root, 'Wait 50 ms');
     await stopsAt(plate, 555);
@@ -180,7 +180,7 @@ describe('what is at stake', () => {
     await page.evaluate((text) => localStorage.setItem('cutset.progress', text), JSON.stringify(stored));
     await page.reload();
     assert.match(await page.locator('#sixteen-workers-do .choice', { hasText: 'your guess' }).innerText(), /^e\s.*4,000/);
-    assert.match(await page.locator('[data-predict="sixteen-workers-do"] [data-yours]').innerText(), /^You guessed e,/);
+    assert.match(await page.locator('#sixteen-workers-do output').innerText(), /^You guessed e;/);
     await context.close();
   });
 

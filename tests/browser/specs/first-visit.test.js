@@ -103,6 +103,16 @@ describe('a visitor', () => {
     });
   }
 
+  test('is told where they are on the short route, and continues it until its summary', async (t) => {
+    const page = await open(t, 'one-truth/transactions-and-isolation/?route=20-minutes#the-gift-card', phone);
+    assert.ok(await page.getByText('Stop 2 of 3').evaluate(isInSight));
+    await bookmarked(page, 'the-gift-card');
+    await page.goto(site.at(pages.home));
+    await page.getByRole('link', { name: 'Continue “20 minutes” One gift card, two tabs' }).tap();
+    for (const name of ['Next stop', 'Summary']) await page.getByRole('link', { name, exact: true }).tap();
+    await bookmarked(page, 'the-computer');
+  });
+
   test('begins anew if the bookmark’s lesson is gone', async (t) => {
     const page = await open(t, pages.home);
     const bookmarks = { version: 1, last: 'gone"]', lessons: { 'gone"]': { section: 'a', title: '<b>', route: '' } } };

@@ -35,6 +35,7 @@ const gap = (a, b) => Math.max(a.x - b.x - b.width, b.x - a.x - a.width, a.y - b
 for (const [by, options, press] of [['touch', phone, 'tap'], ['mouse', laptop, 'click']]) {
   test(`a machine's menu opens at it and closes again, and a loop isolates the leader, by ${by}`, async (t) => {
     const plate = await open(t, options, pages.home, 'home');
+    await plate.press('first-cut');
     const menu = plate.root.locator('.chosen');
     for (const [name, close] of Object.entries({
       A: () => plate.node('A')[press](),
@@ -143,7 +144,7 @@ test('on a phone, full screen shows the controls, and an attack its verdict and 
 
 test('both menus reconnect a machine that is cut off, and only that one', async (t) => {
   const plate = await open(t, phone, pages.home, 'home');
-  await plate.press('heal');
+  for (const name of ['first-cut', 'heal']) await plate.press(name);
   for (const [name, command] of [['A', 'isolate'], ['B', 'isolate'], ['A', 'reconnect'], ['B', 'menu']]) {
     await plate.node(name).tap();
     await plate.button(command).tap();

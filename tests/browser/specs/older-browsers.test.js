@@ -118,7 +118,7 @@ test('an older one than that shows the text, and says what it lacks', async () =
     });
     await page.goto(site.at(pages.lesson));
     assert.match(await page.locator('main > .plate-note').innerText(), /Chrome 108, Firefox 110 or Safari 16\.4/);
-    const { width } = await page.locator('.text > p').nth(3).boundingBox();
+    const { width } = await page.locator('.text > p:visible').nth(3).boundingBox();
     assert.ok(width < 700, `lines of ${width} px`);
     assert.equal(await page.locator('svg').filter({ visible: true }).count(), 0);
     assert.ok(await page.locator('.plate .caption').first().isVisible());

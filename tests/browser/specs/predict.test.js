@@ -69,7 +69,7 @@ describe('a question', () => {
       await until('the verdict', state, ([now]) => now === 'kept');
       assert.equal((await plate.state()).us, ANSWER_US);
       assert.equal(await form.getByRole('status').textContent(), 'You guessed c; it was b. She has 40.');
-      const verdict = how === 'touch' ? page.locator('.verdict-bar b') : form.getByRole('status');
+      const verdict = how === 'touch' ? page.locator('.verdict-bar > span') : form.getByRole('status');
       assert.ok(await verdict.evaluate(isInSight));
       assert.deepEqual(await guesses(), { 'slow-dead-or-lost/whats-left': 'c' });
       assert.deepEqual(await layout(page), stood);
@@ -77,7 +77,7 @@ describe('a question', () => {
       assert.deepEqual(await findings(page, '.verdict-bar'), []);
       await restoreSticky(page);
       await page.getByRole('button', { name: 'Read why' }).tap();
-      assert.ok(await veil.getByText('You guessed c; it was b.').evaluate(isInSight));
+      assert.ok(await veil.locator('.is-answer').evaluate(isInSight));
       assert.equal(await page.locator('.verdict-bar').count(), 0);
     });
   }
@@ -105,6 +105,15 @@ describe('a question', () => {
       assert.equal(await plate.root.getByRole('alert').textContent(), '', 'a screen reader is not interrupted');
     });
   }
+
+  test('stays open while a choice is in sight, and Page Down stops at its answer', async (t) => {
+    const { page, form, veil, state } = await open(t, laptop);
+    await scrollTo(form.locator('.choice').last(), 60);
+    assert.deepEqual(await state(), OPEN);
+    await page.keyboard.press('PageDown');
+    await until('the veil to lift', state, ([, isVeiled]) => !isVeiled);
+    await until('the answer', () => veil.locator('.is-answer').evaluate(isInSight), Boolean);
+  });
 
   test('stays open on a phone for a reader who has chosen, and scrolls down to the lab', async (t) => {
     const { plate, choice, state } = await open(t, phone);
@@ -204,8 +213,8 @@ describe('a question', () => {
     await button('Attack it, and see').tap();
     const back = page.locator('[data-closer] .closer [data-do="closer"]');
     await back.waitFor();
-    assert.ok(await page.locator('.verdict-bar b').evaluate(isInSight));
+    assert.ok(await page.locator('.verdict-bar > span').evaluate(isInSight));
     await back.tap();
-    await until('the answer', () => veil.locator('[data-yours]').evaluate(isInSight), Boolean);
+    await until('the answer', () => veil.locator('.is-answer').evaluate(isInSight), Boolean);
   });
 });

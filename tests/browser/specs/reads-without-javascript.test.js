@@ -30,7 +30,6 @@ describe('with JavaScript off', () => {
 
   test('the lesson has all its prose, from the first section to the sources', async () => {
     const { page, context } = await read(pages.lesson);
-    await page.locator('.debrief > summary').click();
     const text = (await page.locator('main').innerText()).replace(/\s+/g, ' ');
     const written = sentences('content/agreement/electing-a-leader.md');
     assert.ok(written.length > 50, `only ${written.length} lines are plain enough to compare`);
@@ -83,9 +82,9 @@ describe('with JavaScript off', () => {
     const { page, context } = await read(pages.lesson);
     const predict = page.locator('.predict').first();
     assert.ok((await predict.innerText()).includes('which machines think they’re the leader?'));
-    const recall = page.locator('details', { hasText: 'They are three of five' }).first();
-    if (!await recall.getByText('They are three of five').isVisible()) await recall.locator('summary').click();
-    assert.ok(await recall.getByText('They are three of five').isVisible());
+    const answer = page.getByText('They are three of five');
+    assert.ok(await answer.isVisible());
+    assert.notEqual(await answer.evaluate((one) => getComputedStyle(one).color), 'rgba(0, 0, 0, 0)');
     await context.close();
   });
 });

@@ -65,7 +65,7 @@ describe('a room', () => {
     await server.stop();
     await says(line(page), 'The server has stopped.');
     const stored = await page.evaluate(() => ({ ...localStorage }));
-    assert.deepEqual(Object.keys(stored), ['cutset.progress /a/'], 'the seat is erased');
+    assert.deepEqual(Object.keys(stored).filter((key) => key !== 'cutset.bookmarks /a/'), ['cutset.progress /a/'], 'the seat is erased');
     assert.deepEqual(JSON.parse(stored['cutset.progress /a/']).predicted, { 'electing-a-leader/who-leads': 'b' });
     assert.equal(await desk.evaluate(() => localStorage.getItem('cutset.progress /a/')), null, 'the projector has left no trace');
     assert.deepEqual([record.errors, record.breaches, presenter.record.errors, presenter.record.breaches], [[], [], [], []]);

@@ -27,7 +27,7 @@ describe('the search', () => {
       await press(button(page));
       await field(page).fill('election timeout');
       await said(page, /^\d+ places found/);
-      const one = dialog(page).locator('section', { hasText: 'Electing a leader' }).locator('a', { hasText: /^\d+\.\d/ }).first();
+      const one = dialog(page).locator('section', { hasText: 'Electing a leader' }).locator('a', { hasText: /^How long to wait/ }).first();
       assert.match(await one.locator('mark').first().innerText(), /^-*(election|timeout)/i);
       const address = await one.getAttribute('href');
       // Leaving the page would abort a font that is on its way. The lab stands still, so it asks for no other.
@@ -155,7 +155,7 @@ describe('the search', () => {
     assert.equal(await button(page).isVisible(), false);
     await page.getByRole('link', { name: 'Contents' }).first().click();
     assert.equal(await page.locator('h1').innerText(), 'Contents');
-    await page.getByRole('link', { name: /^18\.1 / }).click();
+    await page.getByRole('link', { name: 'Cut off the leader' }).click();
     assert.match(page.url(), /electing-a-leader\/#/);
     await context.close();
   });

@@ -52,7 +52,7 @@ pub(crate) fn question(prediction: &Prediction) -> Markup {
 pub(crate) fn answer(prediction: &Prediction, point: Option<&str>, still: &Markup) -> Markup {
     html! {
         div.recall data-predict=(prediction.id) data-answer=(choice_letter(prediction.answer)) {
-            p.recall-head data-yours { "The answer" }
+            p.recall-head { "The answer" }
             p.is-answer {
                 b { (choice_letter(prediction.answer_position())) ". " }
                 (lesson_html(&prediction.choices[prediction.answer]))

@@ -49,6 +49,30 @@ pub(crate) fn after_lesson(context: &Context, lesson: &Lesson) -> Markup {
     }
 }
 
+/// For the bar: says which stop of a route this lesson is, and leads to what follows. Empty if it has several of them.
+pub(crate) fn in_bar(context: &Context, lesson: &Lesson) -> Markup {
+    html! {
+        @for route in &context.course.routes {
+            @let stops: Vec<_> = route.stops.iter().enumerate().filter(|(_, stop)| stop.target.lesson == lesson.id).collect();
+            @if let [(index, stop)] = stops[..] {
+                @let next = route.stops.get(index + 1).map(|next| href(context, &next.target, Some(route)));
+                p.route-step.is-section[stop.target.section.is_some()] data-route=(route.id) {
+                    span.route-title { (authored(context, &route.title)) " · " }
+                    "Stop " (index + 1) " of " (route.stops.len()) " "
+                    @match next {
+                        Some(next) => a href=(next) { "Next" span.vh { " stop" } },
+                        None => a href={ "#" (summary_id(route)) } { "Summary" },
+                    }
+                }
+            }
+        }
+    }
+}
+
+fn summary_id(route: &Route) -> String {
+    format!("route:{}", route.id)
+}
+
 /// The link from the stop at this index to the next one, or the summary after the last.
 fn next_stop_link(context: &Context, route: &Route, index: usize) -> Markup {
     let title = authored(context, &route.title);
@@ -67,7 +91,7 @@ fn next_stop_link(context: &Context, route: &Route, index: usize) -> Markup {
 /// Lists what each stop has taught, and leads on to the whole course.
 fn summary(context: &Context, route: &Route) -> Markup {
     html! {
-        div.route-next.is-summary data-route=(route.id) {
+        div.route-next.is-summary id=(summary_id(route)) data-route=(route.id) {
             small { "That was the last stop of “" (authored(context, &route.title)) "”" } " "
             strong { "What you have seen" }
             ol {

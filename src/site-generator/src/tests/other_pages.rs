@@ -21,6 +21,7 @@ fn the_home_page_offers_routes_and_symptoms() {
     let home = page("index.html");
     for expected in [
         "Three ways in",
+        "href=\"part/one/?route=short#here\">Or take 10 minutes</a>",
         "Two stops, 10 min.",
         "Two lessons, 40 min.",
         "<a class=\"listed\" href=\"part/one/?route=short#here\"><b>1</b> <span>Stop &lt;1.1&gt;</span> <small>5 min",
@@ -32,13 +33,13 @@ fn the_home_page_offers_routes_and_symptoms() {
         assert!(home.contains(expected), "{expected} is missing from {home}");
     }
     let summary = starting_points::summary(&course()).0;
-    assert!(summary.contains("Or take <a href=\"#ways-in\">10 minutes</a>, or <a href=\"#symptoms\">"), "{summary}");
+    assert!(summary.contains("<a href=\"#symptoms\">"), "{summary}");
 }
 
 #[test]
 fn a_course_without_routes_and_symptoms_mentions_neither() {
     let course = Course { routes: Vec::new(), symptoms: Vec::new(), ..course() };
-    assert!(!starting_points::summary(&course).0.contains("Or "));
+    assert!(!starting_points::summary(&course).0.contains("symptom"));
     for TextFile { path, content: html } in
         pages::render_all(&course, &assets(), &"https://example.org/".parse().unwrap(), &RenderCache::default())
             .unwrap()

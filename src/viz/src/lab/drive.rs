@@ -274,7 +274,8 @@ impl LabState {
         self.reset_and_seek(self.lab().poster);
     }
 
-    fn reset_and_seek(&self, at: Time) {
+    /// Starts the lesson's run anew, so that the timeline shows nothing that comes after `at`.
+    pub(crate) fn reset_and_seek(&self, at: Time) {
         self.clear_scheduled_stop();
         self.playing.set(false);
         self.attempt.set(ChallengeAttempt::new(self.challenge()));

@@ -52,11 +52,14 @@ impl LabState {
         self.extensions.get_or_default::<Following>().glide.get().is_some()
     }
 
-    /// Starts moving an untouched lab to a moment. [`Self::glide`] does the moving.
+    /// Takes an untouched lab to a moment: forwards by [`Self::glide`], or back at once, with no trace of the answer.
     pub(crate) fn follow_text(&self, to: Time, now_ms: f64) {
-        let from = self.now();
-        let glide = (from != to && self.is_untouched()).then_some(Glide { from, to, began_ms: now_ms, reached: from });
+        let (from, is_untouched) = (self.now(), self.is_untouched());
+        let glide = (from < to && is_untouched).then_some(Glide { from, to, began_ms: now_ms, reached: from });
         self.extensions.get_or_default::<Following>().glide.set(glide);
+        if to < from && is_untouched {
+            self.reset_and_seek(to);
+        }
     }
 
     /// Moves the lab one frame further, unless the reader has taken over. Returns whether it has further to go.
@@ -68,8 +71,7 @@ impl LabState {
             return false;
         }
         let share = (now_ms - glide.began_ms) / GLIDE_MS;
-        // Going back would show the answer for longer.
-        let is_last = share >= 1.0 || !is_visible || self.reduced_motion.get() || glide.to < glide.from;
+        let is_last = share >= 1.0 || !is_visible || self.reduced_motion.get();
         let reached =
             if is_last { glide.to } else { glide.from + Span((glide.to.since(glide.from).0 as f64 * share) as u64) };
         following.glide.set(Some(Glide { reached, ..glide }));

@@ -44,7 +44,7 @@ pub(crate) fn sync_text_controls(handle: &LabHandle) -> (Vec<ImmediateEffect>, V
 fn on_question_change(handle: &LabHandle, event: &Event) {
     let state = &handle.state;
     if event.type_() == "reopened" {
-        state.seek_in_lesson_run(state.latest_answer_time());
+        state.reset_and_seek(state.latest_answer_time());
     }
     state.follow_text(state.latest_answer_time(), now_ms());
     // A picture may show more once its question is settled.

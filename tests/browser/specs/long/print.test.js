@@ -67,7 +67,7 @@ describe('on paper', () => {
     const before = written(await page.pdf({ preferCSSPageSize: true }));
     assert.ok(before.length > 5 && before.every((strings) => strings > 0), `something stands on every sheet: ${before}`);
     const printed = () => page.evaluate(() => Object.fromEntries(Object.entries({
-      answer: '.recall[data-predict] > p:not([hidden])', old: '.recall.is-old > p', question: '.recall.is-old > summary', hint: '.hint p',
+      answer: '.recall[data-predict] > p', old: '.recall.is-old > p', question: '.recall.is-old > summary', hint: '.hint p',
       words: '.alt-lines', note: '.speaker', boxes: '.paper', tools: '.plate .row',
     }).map(([what, selector]) => [what, document.querySelector(selector).checkVisibility({ contentVisibilityAuto: true })])));
     const all = { answer: true, old: true, question: true, hint: true, words: true, note: false, boxes: false, tools: false };

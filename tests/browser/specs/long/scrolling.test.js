@@ -47,7 +47,8 @@ async function scrollThrough(isLaptop) {
   let apart = isLaptop ? all('.predict') : [];
   const spoilt = new Set();
   // A history unfolds its verdicts.
-  const heights = () => all('.beside > .text > *, .plate:not(.board)').reduce((sum, part) => sum + part.offsetHeight, 0);
+  const heights = () =>
+    all('.beside > .text > *, .plate:not(.board)').reduce((sum, part) => sum + part.offsetHeight, 0);
   const height = heights();
 
   for (let last = -1; last < scrollY; scrollBy({ top: 48, behavior: 'instant' })) {
@@ -56,14 +57,14 @@ async function scrollThrough(isLaptop) {
     await frame();
     const due = () =>
       unpictured.filter(
-        (form) => shareInSight(pictureOf(form)) > 0.8 && form.hasAttribute('data-passed') && !isAtAnswer(form),
+        (form) => shareInSight(pictureOf(form)) > 0.8 && form.hasAttribute('data-read-past') && !isAtAnswer(form),
       );
     for (const deadline = performance.now() + 20_000; due().length > 0 && performance.now() < deadline;) await frame();
     unread = unread.filter((one) => !isReadable(one));
     unpictured = unpictured.filter((form) => !isPictured(form));
     apart = apart.filter((form) => !isWhole(form));
     for (const form of all('.predict[data-state]')) {
-      if (shareInSight(form.querySelector('legend')) > 0) spoilt.add(form.id);
+      if (shareInSight(form.querySelector('.choices')) > 0) spoilt.add(form.id);
     }
   }
   return {

@@ -16,7 +16,7 @@ pub(super) fn header(context: &Context, current: &Lesson) -> Markup {
     let lesson_count = context.course.entries().count();
     html! {
         header.bar {
-            div.bar-start { (navigation::wordmark(context)) (section_menu(context, current)) }
+            div.bar-start { (navigation::wordmark(context)) (section_menu(context, current)) (route_links::in_bar(context, current)) }
             nav.course aria-label="Course" hidden[lesson_count == 1] {
                 details.bar-menu {
                     summary { span { "Lesson " (current.meta.number) " of " (lesson_count) } }

@@ -26,8 +26,8 @@ fn an_untouched_lab_glides_to_the_answer_and_jumps_back() {
     assert_eq!((state.now(), state.is_untouched()), (ANSWER, true));
 
     state.follow_text(state.lab().poster, 1_000.0);
-    assert!(!state.glide(1_001.0, true));
-    assert_eq!(state.now(), state.lab().poster);
+    assert_eq!((state.now(), state.is_untouched()), (state.lab().poster, true));
+    assert!(state.with_run(|run| run.simulated_until()) < ANSWER);
 }
 
 #[test]

@@ -67,7 +67,7 @@ impl LabState {
     pub(crate) fn latest_answer_time(&self) -> Time {
         let questions = self.extensions.get_or_default::<Questions>();
         let questions = questions.0.borrow();
-        let last = questions.iter().rfind(|question| question.place.has_attribute("data-passed"));
+        let last = questions.iter().rfind(|question| question.place.has_attribute("data-read-past"));
         last.map_or(self.lab().poster, |question| question.at)
     }
 
