@@ -10,6 +10,7 @@ const READ_AFTER_MS = 2500;
 /** Browsers page down by about this share of the window. */
 const PAGE_STEP = 0.9;
 const MARGIN_PX = 16;
+const TAKES_KEYS = 'button, input, select, textarea, summary, dialog, .plate';
 
 /**
  * The question or the challenge that a veil belongs to.
@@ -32,22 +33,18 @@ const isInRoom = () => root.matches('.has-room, .is-projector') || window.name =
 /** Returns the y in the window at which text goes under the bar. */
 const topEdge = () => Math.max(document.querySelector('.bar')?.getBoundingClientRect().bottom ?? 0, 0);
 
-// A whole page down could take a reader past text that they haven't been shown yet, so it stops at the top of that text.
+/** @param {KeyboardEvent} event */
+const pagesDown = ({ key, shiftKey, defaultPrevented, target }) =>
+  (key === 'PageDown' || (key === ' ' && !shiftKey)) &&
+  !defaultPrevented &&
+  !(target instanceof Element && target.closest(TAKES_KEYS));
+
+// A whole page down could take a reader past text that they haven't been shown yet, so it stops at that text.
 addEventListener('keydown', (event) => {
-  const { key, target } = event;
-  const isPageDown = key === 'PageDown' || (key === ' ' && !event.shiftKey);
-  if (
-    !isPageDown ||
-    event.defaultPrevented ||
-    isInRoom() ||
-    !(target instanceof Element) ||
-    target.closest('button, input, select, textarea, summary, dialog, .plate')
-  )
-    return;
-  const tops = [...document.querySelectorAll('[data-lesson] [data-veiled]:not([data-held])')].map(
-    (veil) => veil.getBoundingClientRect().top - topEdge() - MARGIN_PX,
-  );
-  const top = tops.find((it) => it > 1 && it < innerHeight * PAGE_STEP - topEdge());
+  if (!pagesDown(event) || isInRoom()) return;
+  const veils = [...document.querySelectorAll('[data-lesson] [data-veiled]:not([data-held])')];
+  const distances = veils.map((veil) => veil.getBoundingClientRect().top - topEdge() - MARGIN_PX);
+  const top = distances.find((distance) => distance > 1 && distance < innerHeight * PAGE_STEP - topEdge());
   if (top === undefined) return;
   event.preventDefault();
   scrollBy({ top });

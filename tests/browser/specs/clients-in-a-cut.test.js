@@ -22,7 +22,7 @@ describe('the clients of the home page', () => {
 
   /** Waits until the lab's account names these sides for the reader's cut, in any order. */
   const cuts = (plate, ...sides) => until(`a cut between ${sides.join(' and ')}`, async () => {
-    const told = (await plate.root.locator('[role="log"]').textContent()).split('You cut ')[1] ?? '';
+    const told = (await plate.root.locator('[role="log"]').textContent()).split('You cut ')[1]?.split(';')[0] ?? '';
     return told.split(' from ').map((side) => side.match(/\b([A-E]|c\d)\b/g)?.sort().join(' ')).sort().join(' | ');
   }, (seen) => seen === sides.map((side) => [...side].sort().join(' ')).sort().join(' | '));
 

@@ -103,6 +103,15 @@ describe('a question', () => {
       assert.ok((await controls.count()) > 3);
       assert.deepEqual(await guesses(), {});
       assert.equal(await plate.root.getByRole('alert').textContent(), '', 'a screen reader is not interrupted');
+
+      await page.clock.install();
+      await scrollBy(page, -10_000);
+      await scrollTo(page.locator('.veil-over').first(), 100);
+      await page.clock.runFor(3_000);
+      await scrollTo(form, 70);
+      assert.deepEqual(await state(), ['skipped', false], 'an answer that has been read stays');
+      await page.reload();
+      assert.deepEqual([(await (await asOpened(page, 'twice')).state()).us, await state()], [OPENS_US, OPEN]);
     });
   }
 

@@ -55,7 +55,7 @@ describe('a control in a sentence', () => {
       await word.evaluate((element) => window.scrollTo({ top: element.getBoundingClientRect().top + window.scrollY - 300, behavior: 'instant' }));
       await word.click();
       await until('the run under way', () => plate.locator('[data-clock]').getAttribute('data-us'), (us) => Number(us) > 0);
-      assert.equal(await plate.locator('[data-do="play"]').evaluate((button) => button.classList.contains('is-on')), true);
+      await plate.locator('[data-do="play"].is-on').waitFor();
       const inSight = await plate.locator('.stage').evaluate((stage) => {
         const { top, bottom } = stage.getBoundingClientRect();
         return top >= 0 && bottom <= innerHeight;

@@ -15,7 +15,10 @@ pub(super) fn render(lab: &Lab, challenge: &Challenge, language: Option<&Languag
     let title_id = format!("{}-challenge", lab.id);
     html! {
         section.challenge aria-labelledby=(title_id) data-challenge=(lab.id) {
-            p.challenge-k { "Challenge " (lab.number.replace('-', "·")) span.was-passed data-was-passed hidden { (icon("ok")) "passed" } }
+            p.challenge-k {
+                "Challenge " (lab.number.replace('-', "·"))
+                span.was-passed data-was-passed hidden { (icon("ok")) "passed" }
+            }
             div {
                 h3 id=(title_id) { a href={ "#" (title_id) } { (inline_markup(&challenge.goal)) } }
                 ul.goals data-part="goals" {

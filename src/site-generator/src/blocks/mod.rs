@@ -167,7 +167,7 @@ impl<'a> BodyRenderer<'a> {
         Ok(())
     }
 
-    /// In one column, a lab that is above its question has scrolled away by the answer, which then has a picture of its own.
+    /// In one column, a lab that is above its question has scrolled away by now, so the answer gets a still picture.
     fn add_answer(&mut self, prediction: &Prediction, point: Option<&str>, is_lab_above: bool) -> Result<(), Error> {
         let block = self.lesson.page.lab(&prediction.figure_id).filter(|_| is_lab_above);
         let still = match block.zip(prediction.at) {

@@ -22,7 +22,8 @@ pub(crate) fn question(prediction: &Prediction) -> Markup {
                         label.choice {
                             input type="radio" name=(prediction.id) value=(choice_letter(index))
                                 data-letter=(shown_letter);
-                            i { (shown_letter) } span { (lesson_html(&prediction.choices[index])) } small.vh data-note {}
+                            i { (shown_letter) } span { (lesson_html(&prediction.choices[index])) }
+                            small.vh data-note {}
                         }
                     }
                 }

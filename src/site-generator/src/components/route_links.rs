@@ -53,7 +53,8 @@ pub(crate) fn after_lesson(context: &Context, lesson: &Lesson) -> Markup {
 pub(crate) fn in_bar(context: &Context, lesson: &Lesson) -> Markup {
     html! {
         @for route in &context.course.routes {
-            @let stops: Vec<_> = route.stops.iter().enumerate().filter(|(_, stop)| stop.target.lesson == lesson.id).collect();
+            @let stops = route.stops.iter().enumerate();
+            @let stops: Vec<_> = stops.filter(|(_, stop)| stop.target.lesson == lesson.id).collect();
             @if let [(index, stop)] = stops[..] {
                 @let next = route.stops.get(index + 1).map(|next| href(context, &next.target, Some(route)));
                 p.route-step.is-section[stop.target.section.is_some()] data-route=(route.id) {

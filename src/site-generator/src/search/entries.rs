@@ -67,7 +67,9 @@ fn symptom_entry(course: &Course, symptom: &Symptom) -> Entry {
         group: "Symptoms".into(),
         language: course.authorship.language_of(&symptom.text).cloned(),
         title: format!("“{}”", symptom.text),
-        content: html! { p { "See lesson " (target.lesson_number) ", " (target.title) "." } (synonym_list(&symptom.keywords)) },
+        content: html! {
+            p { "See lesson " (target.lesson_number) ", " (target.title) "." } (synonym_list(&symptom.keywords))
+        },
     }
 }
 

@@ -7,7 +7,7 @@ use sim::{Span, Time};
 
 use super::state::{LabState, Selection};
 
-/// The real time that a lab takes to get there, in ms. Skimming through the run also spreads the simulation over frames.
+/// The real time that a lab takes to get there, in ms. Going there gradually also spreads the work over frames.
 const GLIDE_MS: f64 = 700.0;
 
 #[derive(Default)]

@@ -4,7 +4,7 @@ use labs::LessonSentence;
 use model::view::{NodeView, Role};
 use model::words::{join_with_and, spell_number};
 use reactive_graph::prelude::*;
-use sim::{Action, Initiator, ProcessId, Span, Target};
+use sim::{Action, ProcessId, Span, Target};
 
 use super::state::LabState;
 
@@ -61,13 +61,18 @@ impl LabState {
         } else {
             self.play_to(None);
         }
+        if let Some(sentence) = self.first_cut_sentence() {
+            self.announcement.set(sentence.text.replace('*', ""));
+        }
     }
 
     /// Says what a partition did, for as long as it is all that the reader has done to an inviting cluster.
     pub(crate) fn first_cut_sentence(&self) -> Option<LessonSentence> {
         let snapshot = self.snapshot.get();
         let view = &snapshot.view;
-        let is_only_action = self.with_script(|script| matches!(script, [only] if only.by == Initiator::Reader));
+        let is_only_action = self.with_script(
+            |script| matches!(script, [only] if matches!(only.action, Action::Partition { .. } | Action::Isolate(_))),
+        );
         let [cut] = &view.cuts[..] else { return None };
         let servers = |side: &[ProcessId]| side.iter().filter_map(|id| snapshot.node(*id)).collect::<Vec<_>>();
         let mut sides: Vec<Vec<&NodeView>> = cut.sides.iter().map(|side| servers(side)).collect();

@@ -30,7 +30,8 @@ struct ButtonState {
     is_pressed: Option<bool>,
 }
 
-/// Marks the figure as `data-awake` once its lab has been played or touched. The styles hold back most controls until then.
+/// Marks the figure as `data-awake` once its lab has been played or touched.
+/// The styles hold back most controls until then.
 pub(crate) fn wake_when_touched(figure: &HtmlElement, state: &Rc<LabState>) -> ImmediateEffect {
     let held = SendWrapper::new((figure.clone(), Rc::clone(state)));
     ImmediateEffect::new(move || {

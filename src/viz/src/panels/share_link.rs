@@ -47,7 +47,12 @@ pub(crate) fn open_linked_run(handle: &LabHandle) {
             let _ = figure.remove_attribute(name);
         }
         match decode_run(lab, &code) {
-            Ok((scenario, moment)) => handle.state.restart_scenario_at(&scenario, moment),
+            // Scrolling took the lab there before the reload, and the question is open again.
+            Ok((scenario, moment)) if !sent && scenario == lab.scenario && handle.state.is_open_answer(moment) => {}
+            Ok((scenario, moment)) => {
+                handle.state.playing.set(false);
+                handle.state.restart_scenario_at(&scenario, moment);
+            }
             Err(why) if sent => show_link_error(figure, &why),
             // The run was saved before a reload, so drop it silently if it is unreadable.
             Err(_) => {}

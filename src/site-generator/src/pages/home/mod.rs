@@ -84,7 +84,9 @@ fn hero(context: &Context) -> Result<Markup, Error> {
     let mut prose = String::new();
     let buttons = html! {
         @if let Some(lesson) = context.course.lessons().next() {
-            a.btn.is-main href=(context.links.to(&lesson.path())) data-begin { "Begin with lesson " (lesson.meta.number) }
+            a.btn.is-main href=(context.links.to(&lesson.path())) data-begin {
+                "Begin with lesson " (lesson.meta.number)
+            }
         }
         (starting_points::first_route_button(context))
         (starting_points::summary(context.course))

@@ -16,7 +16,9 @@ pub(super) fn header(context: &Context, current: &Lesson) -> Markup {
     let lesson_count = context.course.entries().count();
     html! {
         header.bar {
-            div.bar-start { (navigation::wordmark(context)) (section_menu(context, current)) (route_links::in_bar(context, current)) }
+            div.bar-start {
+                (navigation::wordmark(context)) (section_menu(context, current)) (route_links::in_bar(context, current))
+            }
             nav.course aria-label="Course" hidden[lesson_count == 1] {
                 details.bar-menu {
                     summary { span { "Lesson " (current.meta.number) " of " (lesson_count) } }
@@ -73,7 +75,9 @@ fn section_menu(context: &Context, lesson: &Lesson) -> Markup {
                             }
                         }
                     }
-                    @if context.course.authorship.report_url.is_some() { li.is-apart { (report_link::render(context)) } }
+                    @if context.course.authorship.report_url.is_some() {
+                        li.is-apart { (report_link::render(context)) }
+                    }
                 }
             }
         }

@@ -15,7 +15,9 @@ pub(super) fn render(context: &Context) -> Markup {
         div.dropped.needs-script data-dropped data-reader=[reader_url]
             data-worker=(context.bundle_url(&bundles::FILE_DROP, "worker.js")) {
             p.drops data-offer {
-                span.for-pointers { "Drop a scenario here to run it, or a client history to check it. No file at hand? " }
+                span.for-pointers {
+                    "Drop a scenario here to run it, or a client history to check it. No file at hand? "
+                }
                 button.drops-example type="button" data-example { "Try an example history" } ", or download "
                 (download_link(context, "example.toml", "a scenario to edit")) ". Nothing leaves this page."
             }

@@ -48,8 +48,8 @@ impl LabState {
         self.extensions.get_or_default::<AreQuestionsKnown>().0.set(true);
     }
 
-    /// Marks each open question that is answered between `from` and `to` as met. Playback pauses there, so that the reader
-    /// can read the answer and think about the next question.
+    /// Marks each open question that is answered between `from` and `to` as met. Playback pauses there, so that the
+    /// reader can read the answer and think about the next question.
     pub(crate) fn mark_passed_questions(&self, from: Time, to: Time) {
         let mut pause = None;
         for question in self.extensions.get_or_default::<Questions>().0.borrow().iter() {
@@ -95,9 +95,13 @@ impl LabState {
     pub(crate) fn withholds_answer(&self) -> bool {
         let now = self.snapshot.get().view.at;
         let Some(at) = self.lesson_text.answer_time.filter(|at| now < *at) else { return false };
+        !self.extensions.get_or_default::<AreQuestionsKnown>().0.get() || self.is_open_answer(at)
+    }
+
+    /// Whether this moment answers a question that is still open.
+    pub(crate) fn is_open_answer(&self, at: Time) -> bool {
         let questions = self.extensions.get_or_default::<Questions>();
-        !self.extensions.get_or_default::<AreQuestionsKnown>().0.get()
-            || questions.0.borrow().iter().any(|question| question.at == at && question.is_open())
+        questions.0.borrow().iter().any(|question| question.at == at && question.is_open())
     }
 
     /// Whether the answer to an open question still lies ahead.
