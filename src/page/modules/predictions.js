@@ -4,7 +4,7 @@
 // Its lab listens to the events `settled`, `unsettled` and `reopened`, and follows the last question with `data-read-past`.
 import { stable } from './common.js';
 import { progress } from './progress.js';
-import { attachVeil } from './veil.js';
+import { attachVeil, isInRoom } from './veil.js';
 import { goToAnswer, isInSight, showVerdictBar } from './verdict-bar.js';
 
 /**
@@ -121,7 +121,8 @@ class Question {
     progress.put('predicted', this.key, this.guess()?.value ?? '');
     veil?.lift();
     const { verdict, answerText } = this.showVerdict();
-    const isSeen = !isAboutToBeCovered && isInSight(this.status);
+    // A room gives the verdict in a line of its own.
+    const isSeen = isInRoom() || (!isAboutToBeCovered && isInSight(this.status));
     if (this.guess() && !isSeen && veil && plate) showVerdictBar({ verdict, answerText }, veil.element, plate);
     form.setAttribute('data-read-past', '');
     form.dispatchEvent(new Event('settled'));

@@ -28,7 +28,7 @@ for (const type of ['scroll', 'resize', 'pageshow']) {
 }
 
 /** In a room, a page is scrolled for its reader, and the question may yet be put to everyone. */
-const isInRoom = () => root.matches('.has-room, .is-projector') || window.name === 'cutset-room';
+export const isInRoom = () => root.matches('.has-room, .is-projector') || window.name === 'cutset-room';
 
 /** Returns the y in the window at which text goes under the bar. */
 const topEdge = () => Math.max(document.querySelector('.bar')?.getBoundingClientRect().bottom ?? 0, 0);

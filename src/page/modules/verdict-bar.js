@@ -39,7 +39,7 @@ export const showVerdictBar = ({ verdict, answerText }, answer, plate) => {
   const words = document.createElement('span');
   words.append(Object.assign(document.createElement('b'), { textContent: verdict }), ' ', answerText);
   bar.append(words, why);
-  (document.fullscreenElement === plate ? plate : document.body).append(bar);
+  (document.fullscreenElement === plate ? plate : answer.closest('main'))?.append(bar);
 
   signal.addEventListener('abort', () => bar.remove());
   const isInWindow = (/** @type {Element | null} */ part) => {

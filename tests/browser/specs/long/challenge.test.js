@@ -157,7 +157,7 @@ describe('the challenge “Two leaders for five seconds”', () => {
         assert.match(shown.at(-1), new RegExp(`^Hint ${opened} of 3\\S`));
       }
       assert.equal(await act(plate, 'hint').isDisabled(), true, 'there is no fourth');
-      assert.deepEqual(await goals(plate), ['', '', 'is-kept'], 'a hint costs nothing');
+      assert.deepEqual(await goals(plate), ['', '', ''], 'a hint costs nothing');
       await context.close();
     });
 
@@ -192,7 +192,7 @@ describe('the challenge “Two leaders for five seconds”', () => {
       const again = await mount(page, lab);
       assert.equal(await wasPassed(again), true, 'still after a reload');
       await again.press('reset');
-      assert.deepEqual(await goals(again), ['', '', 'is-kept']);
+      assert.deepEqual(await goals(again), ['', '', '']);
       assert.equal(await wasPassed(again), true, 'though this run has reached nothing');
       assert.deepEqual([record.errors, record.breaches], [[], []]);
       await context.close();

@@ -31,9 +31,11 @@ describe('presenting', () => {
     await until('the first section', () => now(presenter), (section) => section === sections[0]);
 
     // A clicker's keys lead the room from the presenter's window, to the last section too.
-    for (const [nth, section] of sections.entries()) {
+    const upcoming = () => presenter.locator('[data-next-section]').innerText();
+    for (const section of sections) {
+      const announced = await upcoming();
       await presenter.keyboard.press('PageDown');
-      await until(`what follows ${section}`, () => presenter.locator('[data-next-section]').innerText(), (next) => !new RegExp(`^\\d+\\.${nth + 1} `).test(next));
+      await until(`what follows ${section}`, upcoming, (next) => next !== announced);
       assert.equal(await now(presenter), section);
       assert.ok(await top(room, section) < wide.height, `the room sees ${section}`);
     }
@@ -158,7 +160,7 @@ describe('presenting', () => {
   test('it notices that the projector’s window was closed, and opens it again where it was', async () => {
     const { page, context } = await visit(browser, site.at('presenter/#electing-a-leader'));
     const open = async (control) => (await Promise.all([context.waitForEvent('page'), control.click()]))[0];
-    const room = await open(page.getByRole('link', { name: '18.3 Silence is all there is' }));
+    const room = await open(page.getByRole('link', { name: 'Silence is all there is' }));
     await page.getByText(/^The projector shows Lab 18/).waitFor();
     await page.locator('.desk-thumbnail svg').first().waitFor();
     await room.close();

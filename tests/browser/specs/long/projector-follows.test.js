@@ -28,7 +28,7 @@ describe('a presenter', () => {
     await page.locator('.talks-list a').first().click();
     await projector.waitForURL(/the-computer-you-didnt-know-existed/);
     await says(page.locator('[data-shows]'), 'The projector shows');
-    await until('the first section to be next', () => page.locator('[data-next-section]').innerText(), (next) => /^(1\.1 |Before)/.test(next));
+    await until('the first section to be next', () => page.locator('[data-next-section]').innerText(), (next) => /^(A service and a database|Before)/.test(next));
   });
 
   test('shows a moment of another lesson on a slow projector, and previews no other picture', async () => {

@@ -121,7 +121,7 @@ describe('the states of a room', () => {
       await says(line(page), 'On your own.');
       await isSound('one’s own lab', page);
 
-      await laptop.page.getByRole('link', { name: '18.8 Your turn' }).click();
+      await laptop.page.locator('#electing-a-leader').getByRole('link', { name: 'Your turn' }).click();
       await page.locator('#hold-two-leaders').dispatchEvent('reveal');
       const plate = await mount(page, 'hold-two-leaders');
       await plate.press('cut');
