@@ -235,7 +235,7 @@ impl LabState {
         self.slowdown.set(slowed);
     }
 
-    fn clear_scheduled_stop(&self) {
+    pub(super) fn clear_scheduled_stop(&self) {
         if let Some((_, slowed)) = self.play_until.take() {
             self.slowdown.set(slowed);
         }

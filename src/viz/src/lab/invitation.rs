@@ -57,7 +57,9 @@ impl LabState {
     /// Shows what follows from the reader's first action, since they haven't met Play yet.
     pub(super) fn play_aftermath(&self) {
         if self.reduced_motion.get() {
-            self.skip_ahead(AFTERMATH);
+            // `skip_ahead` checks challenges, which would bring their code into the first chunk.
+            self.clear_scheduled_stop();
+            self.pause_at(self.now() + AFTERMATH);
         } else {
             self.play_to(None);
         }
