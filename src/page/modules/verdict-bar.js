@@ -33,13 +33,13 @@ export const showVerdictBar = ({ verdict, answerText }, answer, plate) => {
   shown?.abort();
   const controller = (shown = new AbortController());
   const { signal } = controller;
-  const bar = Object.assign(document.createElement('p'), { className: 'verdict-bar' });
+  const bar = Object.assign(document.createElement('aside'), { className: 'verdict-bar', ariaLabel: 'Your guess' });
   const why = Object.assign(document.createElement('button'), { type: 'button', textContent: 'Read why' });
   why.addEventListener('click', () => goToAnswer(answer, plate));
   const words = document.createElement('span');
   words.append(Object.assign(document.createElement('b'), { textContent: verdict }), ' ', answerText);
   bar.append(words, why);
-  (document.fullscreenElement === plate ? plate : answer.closest('main'))?.append(bar);
+  (document.fullscreenElement === plate ? plate : document.body).append(bar);
 
   signal.addEventListener('abort', () => bar.remove());
   const isInWindow = (/** @type {Element | null} */ part) => {
