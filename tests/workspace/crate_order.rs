@@ -3,7 +3,7 @@
 use super::metadata::packages;
 
 /// Each crate may use those before it.
-const ORDER: [&str; 14] = [
+const ORDER: [&str; 16] = [
     "sim",
     "model",
     PROTOCOL,
@@ -11,8 +11,10 @@ const ORDER: [&str; 14] = [
     "check",
     "history-formats",
     "labs",
+    "attacks",
     "html-tokenizer",
     "course",
+    "pictures",
     "viz",
     "ui",
     "compress",
@@ -21,8 +23,9 @@ const ORDER: [&str; 14] = [
 ];
 /// Stands for every crate in `src/protocols`. One may be built on another.
 const PROTOCOL: &str = "protocol-";
-/// The other crates that may name a protocol: version 1 of share links knew only Raft, and the benchmarks build clusters.
-const NAME_PROTOCOLS: [&str; 3] = ["registry", "labs", "bench"];
+/// The other crates that may name a protocol: version 1 of share links knew only Raft, attacks steer readers'
+/// scripts, and the benchmarks build clusters.
+const NAME_PROTOCOLS: [&str; 4] = ["registry", "labs", "attacks", "bench"];
 
 /// Crates that nothing depends on, each with the last crate of `ORDER` that it may use.
 const LEAVES: [(&str, Option<&str>); 9] = [
@@ -38,7 +41,9 @@ const LEAVES: [(&str, Option<&str>); 9] = [
 ];
 
 /// The crates of the page's WASM that come after `course`. Only their tests may read courses.
-const IN_THE_PAGE: [&str; 2] = ["viz", "ui"];
+const IN_THE_PAGE: [&str; 3] = ["pictures", "viz", "ui"];
+/// The only library of `pictures`, which therefore can't reach a signal or the DOM.
+const PICTURES_MAY_USE: &str = "maud";
 
 /// The crates that determine a run. They use no clock, no system randomness and no browser API.
 const PURE: [&str; 5] = ["sim", "model", PROTOCOL, "registry", "check"];
@@ -82,6 +87,8 @@ fn violation(from: &str, to: &str, is_for_tests: bool) -> Option<&'static str> {
         Some("the page's WASM doesn't read courses")
     } else if rank(to).is_none() && PURE.contains(&from) && !PURE_MAY_USE.contains(&to) {
         Some("the library is not in `PURE_MAY_USE`")
+    } else if rank(to).is_none() && from == "pictures" && to != PICTURES_MAY_USE {
+        Some("pictures are functions from facts to markup")
     } else {
         None
     }
@@ -116,6 +123,10 @@ fn forbidden_dependencies_are_found() {
         ("labs", "ui", false),
         ("viz", "course", false),
         ("viz", "ui", false),
+        ("pictures", "viz", true),
+        ("pictures", "reactive_graph", false),
+        ("pictures", "web-sys", false),
+        ("protocol-ownraft", "attacks", true),
         ("ui", "cutset", false),
         ("sim", "web-sys", false),
         ("protocol-raft", "leptos", false),

@@ -145,7 +145,9 @@ fn the_programs_share_their_builds_with_the_tests() {
 
 #[test]
 fn testing_one_package_does_not_compile_the_crates_below_it_again() {
-    for package in ["protocol-raft", "protocol-gossip", "check", "labs", "course", "viz --features ssr"] {
+    for package in
+        ["protocol-raft", "protocol-gossip", "check", "labs", "attacks", "course", "pictures", "viz --features ssr"]
+    {
         assert_same_features(&format!("--package {package}"), "", "");
         assert_shared(&format!("test --package {package}"), "test", &[]);
     }

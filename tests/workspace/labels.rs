@@ -18,7 +18,7 @@ fn inspections(module: &Module) -> Vec<String> {
 
 #[test]
 fn no_fact_is_read_from_a_label() {
-    for name in ["viz", "check", "ui"] {
+    for name in ["pictures", "viz", "check", "ui"] {
         for module in read_modules(&package(name).src) {
             let found = inspections(&module);
             assert!(found.is_empty(), "{name}::{} has {found:?}: give the view a typed field", module.name());

@@ -5,34 +5,35 @@ use crate::metadata::package;
 use crate::source::{Module, read_modules};
 
 /// The layers from the ground up, each with those that it may use besides itself.
-const LAYERS: [(&str, &[&str]); 12] = [
+const LAYERS: [(&str, &[&str]); 11] = [
+    ("lab", &[]),
     ("dom", &[]),
-    ("canvas", &["dom"]),
-    ("lab", &["dom", "canvas"]),
-    ("stage", &["dom", "canvas", "lab"]),
-    ("panels", &["dom", "canvas", "lab", "stage"]),
-    ("live", &["dom", "canvas", "lab", "stage", "panels"]),
-    ("ssr", &["dom", "canvas", "lab", "stage", "panels"]),
-    ("forms", &["stage"]),
-    ("playground", &["dom", "canvas", "lab", "stage", "panels", "ssr", "forms"]),
+    ("figure", &["lab", "dom"]),
+    ("panels", &["lab", "dom", "figure"]),
+    ("live", &["lab", "dom", "figure", "panels"]),
+    ("ssr", &["lab", "dom", "figure", "panels"]),
+    ("forms", &[]),
+    ("playground", &["lab", "dom", "figure", "panels", "ssr", "forms"]),
     // These three are in `ui`.
-    ("components", &["dom", "canvas", "lab", "stage", "panels", "live", "ssr", "forms", "playground"]),
+    ("components", &["lab", "dom", "figure", "panels", "live", "ssr", "forms", "playground"]),
     ("worker", &[]),
-    ("entry", &["dom", "canvas", "lab", "stage", "panels", "live", "components", "worker"]),
+    ("entry", &["lab", "dom", "figure", "panels", "live", "components", "worker"]),
+];
+
+/// The modules of `live::input` turn events into commands. Only `command`, which dispatches them, may call these.
+const ACTING_METHODS: [&str; 7] = [
+    ".apply_action(",
+    ".cut_along(",
+    ".toggle_link(",
+    ".press_link(",
+    ".toggle_direction(",
+    ".crash_or_restart(",
+    ".perform_move(",
 ];
 
 /// Code that needs a page. The `lab` layer may not contain any, because it also runs natively.
-const BROWSER_ONLY: [&str; 9] = [
-    "cfg(feature",
-    "cfg!(feature",
-    "web_sys",
-    "js_sys",
-    "wasm_bindgen",
-    "leptos",
-    "gloo_timers",
-    "dom::page",
-    "dom::events",
-];
+const BROWSER_ONLY: [&str; 7] =
+    ["cfg(feature", "cfg!(feature", "web_sys", "js_sys", "wasm_bindgen", "leptos", "gloo_timers"];
 
 fn violations(module: &Module) -> Vec<String> {
     let Some(layer) = module.path.first() else { return Vec::new() };
@@ -50,6 +51,12 @@ fn violations(module: &Module) -> Vec<String> {
     if layer == "lab" {
         let found = BROWSER_ONLY.iter().filter(|code| module.code.contains(*code));
         violations.extend(found.map(|code| format!("`lab` must not use `{code}`")));
+    } else if module.code.contains("impl LabState") {
+        violations.push("only `lab` may add methods to `LabState`".to_owned());
+    }
+    if matches!(&module.path[..], [live, input, name, ..] if live == "live" && input == "input" && name != "command") {
+        let found = ACTING_METHODS.iter().filter(|call| module.code.contains(*call));
+        violations.extend(found.map(|call| format!("send a `Command` instead of `{call}…)`")));
     }
     violations
 }
@@ -73,14 +80,16 @@ fn forbidden_imports_are_found() {
     let cases = [
         ("dom", "use crate::lab::state::Picked;"),
         ("lab", "use crate::panels::menu;"),
-        ("lab", "fn f() { crate::stage::words::names() }"),
-        ("stage", "use crate::{\n    dom::number::{N, sin_cos},\n    panels::{menu, twin},\n};"),
+        ("lab", "fn f() { crate::figure::parts::names() }"),
+        ("figure", "use crate::{\n    dom::page::{find, focus},\n    panels::{menu, twin},\n};"),
         ("panels", "use super::super::live::frame;"),
         ("panels", "const AT: &str = \"http://\"; use crate::live::frame;"),
         ("live", "use crate::ssr::poster;"),
         ("ssr", "use crate::{lab::state, live::buttons};"),
         ("lab", "#[cfg(feature = \"csr\")]\nfn f() {}"),
         ("lab", "use web_sys::Element;"),
+        ("panels", "impl LabState {}"),
+        ("live/input", "fn f() { state.toggle_link(a, b) }"),
         ("cellar", ""),
     ];
     for (layer, code) in cases {
@@ -91,8 +100,8 @@ fn forbidden_imports_are_found() {
 #[test]
 fn allowed_imports_pass() {
     let cases = [
-        ("stage", "use super::super::lab::state;"),
-        ("live", "use crate::{dom::page, lab::hooks::Rest, panels::{menu, twin}, stage::parts};"),
+        ("figure", "use super::super::lab::state;"),
+        ("live", "use crate::{dom::page, lab::hooks::Rest, panels::{menu, twin}, figure::parts};"),
         ("ssr", "//! Drawn anew by [`crate::live::mount`].\nuse crate::panels::twin;"),
         ("lab", "/// See `web_sys`.\nconst SAID: &str = \"use crate::live\";"),
         ("dom", "fn f() {}\n\n#[cfg(test)]\nmod tests {\n    use crate::lab::fixture::lab;\n}"),

@@ -2,8 +2,8 @@
 
 use std::path::Path;
 
-use labs::attack::repair::{self, Task};
-use labs::attack::{Outcome, RUN_COUNTS, Report};
+use attacks::repair::{self, Task};
+use attacks::{Outcome, RUN_COUNTS, Report};
 use model::view::sequence::Warning;
 
 use crate::load::text_file;

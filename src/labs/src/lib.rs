@@ -1,17 +1,17 @@
-//! Labs as data, their share links, and attacks on them: everything that a page needs from a course.
+//! Labs as data, and their share links: everything that a page needs from a course.
 //!
 //! Start with [`Lab`]. A lab reaches its page, and a run reaches a share link, as a *code*: a short URL-safe string
 //! that [`encode_lab`] or [`encode_run`] produces.
 //!
 //! This crate is part of the page's WASM, so it parses neither Markdown nor TOML. The `course` crate does that.
 
-pub mod attack;
 mod encoding;
 pub mod file_reader_report;
 pub mod history_exercise;
 mod lab;
 mod lesson_text;
 pub mod share_link;
+pub mod testing;
 pub mod toml_writer;
 
 pub use encoding::{

@@ -1,7 +1,7 @@
 //! Readers' scripts, for the code that edits them or has to ask before it runs one.
 
-pub use protocol_ownraft::{OwnRaftConfig, PROGRESS, Stage, plans};
-pub use protocol_scripts::{HandlerCache, NO_ERRORS, ScriptError, Service, check_syntax, limits, schedules};
+pub use protocol_ownraft::{OwnRaftConfig, PROGRESS, Stage, clusters};
+pub use protocol_scripts::{HandlerCache, LATENCY, NO_ERRORS, ScriptError, Service, check_syntax, limits};
 use protocol_scripts::{ScriptsConfig, Source};
 
 use crate::ProtocolConfig;

@@ -5,17 +5,17 @@
 
 use js_sys::{Function, Promise};
 use leptos::prelude::Set;
+use pictures::illustration::{ILLUSTRATE, Illustrate};
+use pictures::{key, scenes, stage};
 use registry::chunks::poll_loaded;
 use strum::VariantArray;
 use viz::dom::events::with_current_figure;
+use viz::figure::parts::Part;
 use viz::lab::sheet::Sheet;
 use viz::live::chunks::{self, ControlsChunk, DetailsChunk, OpenMenu};
 use viz::live::mount::{mounted_state, mounted_states};
 use viz::live::{controls, frame};
 use viz::panels::{curves, drawings};
-use viz::stage::illustration::{ILLUSTRATE, Illustrate};
-use viz::stage::parts::Part;
-use viz::stage::{key, picture, scenes};
 use wasm_bindgen::JsValue;
 use wasm_bindgen::prelude::wasm_bindgen;
 use web_sys::{File, HtmlElement};
@@ -43,7 +43,7 @@ macro_rules! split_points {
 split_points! {
     controls: &'static ControlsChunk = controls::install_chunk();
     drawings: &'static [Part] =
-        &[("strip", drawings::render_strip_below_picture), ("curves", curves::render_small_charts), ("work", picture::draw_request_queues)];
+        &[("strip", drawings::render_strip_below_picture), ("curves", curves::render_small_charts), ("work", |state| stage::draw_request_queues(&state.facts()))];
     scenes: &'static SceneEntries = install_scenes(&scenes::systems::SCENES);
     request_scenes: &'static SceneEntries = install_scenes(&scenes::requests::SCENES);
     details: &'static DetailsChunk = &details::CHUNK;
@@ -65,7 +65,13 @@ type SceneEntries = (Illustrate, &'static [Part]);
 
 fn install_scenes(set: &'static scenes::SceneSet) -> &'static SceneEntries {
     scenes::add_scenes(set);
-    &(scenes::draw_scene, &[("scene-key", key::render_scene_legend), ("figures", scenes::render_scene_statistics)])
+    &(
+        scenes::draw_scene,
+        &[
+            ("scene-key", |state| key::render_scene_legend(&state.facts())),
+            ("figures", |state| scenes::render_scene_statistics(&state.facts())),
+        ],
+    )
 }
 
 const NOT_LOADED_MESSAGE: &str = "A part of the page is missing.";
@@ -135,7 +141,7 @@ pub fn run_job(chunks: &str, job: &str, post: &Function) {
 pub fn on_chunk_failed() {
     for state in mounted_states() {
         chunks::clear_pending_commands(&state);
-        state.notice.set(
+        state.feedback.notice.set(
             "A part of this lab could not be fetched. Check the connection, or allow this site in your ad blocker, and try \
              again: the rest works."
                 .to_owned(),

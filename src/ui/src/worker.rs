@@ -1,7 +1,7 @@
 //! What runs in a Web Worker (`src/page/attack/worker.js`): the attacks. There is no window here.
 
+use attacks::{Report, encode_message};
 use js_sys::{Date, Function};
-use labs::attack::{self, Report, encode_message};
 use wasm_bindgen::JsValue;
 
 /// How long reports on runs are collected before they are posted, in ms.
@@ -11,16 +11,16 @@ type Job = fn(&str, &mut dyn FnMut(Report)) -> Result<(), String>;
 
 pub(crate) fn attack_lab(job: &str, post: &Function) {
     registry::chunks::install_event_text();
-    run_and_post_reports(attack::run_job, job, post);
+    run_and_post_reports(attacks::run_job, job, post);
 }
 
 /// Has a chunk of its own, so that an attack on a lab doesn't fetch the interpreter.
 pub(crate) fn attack_script(job: &str, post: &Function) {
-    run_and_post_reports(attack::repair::run_repair_job, job, post);
+    run_and_post_reports(attacks::repair::run_repair_job, job, post);
 }
 
 pub(crate) fn attack_raft(job: &str, post: &Function) {
-    run_and_post_reports(attack::repair::run_raft_job, job, post);
+    run_and_post_reports(attacks::repair::run_raft_job, job, post);
 }
 
 fn run_and_post_reports(work: Job, job: &str, post: &Function) {

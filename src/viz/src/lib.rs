@@ -8,8 +8,8 @@
     allow(dead_code, unused_imports, reason = "prerendering uses only the drawing half of most modules")
 )]
 
-pub mod canvas;
 pub mod dom;
+pub mod figure;
 pub mod forms;
 pub mod lab;
 #[cfg(feature = "csr")]
@@ -17,7 +17,6 @@ pub mod live;
 pub mod panels;
 pub mod playground;
 pub mod ssr;
-pub mod stage;
 
 #[cfg(feature = "ssr")]
 pub use {

@@ -2,8 +2,8 @@
 
 use std::path::{Path, PathBuf};
 
+use attacks::{Outcome, RUN_COUNTS};
 use course::repair::Repair;
-use labs::attack::{Outcome, RUN_COUNTS};
 use model::words::count_with_noun;
 
 use crate::error::CliError;

@@ -1,6 +1,6 @@
 //! Checks the outcomes of attacks: those that a lesson's text starts, and those on a repair's two scripts.
 
-use labs::attack::{self, Outcome, Report};
+use attacks::{Outcome, Report};
 
 use super::report::Mismatch;
 use crate::types::Repair;
@@ -27,7 +27,7 @@ pub(super) fn check_outcome(claim: &AttackClaim, expected: ExpectedOutcome) -> R
 /// Returns the number and outcome of the first run that is broken or undecided.
 fn find_first_failure(claim: &AttackClaim) -> Result<Option<(u32, Outcome)>, String> {
     let mut first_failure = None;
-    attack::run(&claim.target, &claim.preset.plan, &mut |report| {
+    attacks::run(&claim.target, &claim.preset.plan, &mut |report| {
         if let Report::Run(run) = report
             && run.outcome != Outcome::Survived
         {

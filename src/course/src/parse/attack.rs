@@ -1,6 +1,6 @@
 //! Parses the options of an attack: `runs 2000; faults cuts, crashes; judge clients; breaks within 10`.
 
-use labs::attack::{FaultGroup, RUN_COUNTS};
+use attacks::{FaultGroup, RUN_COUNTS};
 
 use crate::problem::{Namespace, suggest};
 use crate::snippet::Snippet;

@@ -1,6 +1,6 @@
 //! Resolves an attack that a control or a question starts.
 
-use labs::attack::{DeclaredPromise, Preset, Target};
+use attacks::{AttackedLab, DeclaredPromise, Preset};
 
 use super::lab::settings;
 use crate::parse::attack::{AttackOption, parse_options};
@@ -15,8 +15,10 @@ pub(super) fn resolve(options: Snippet<'_>, block: &LabBlock) -> Option<AttackCl
         return location.fail(message, "give it a [promise]");
     }
 
-    let mut target =
-        Target { scenario: lab.scenario.clone(), declared_promise: DeclaredPromise::decode(&block.lesson_text.attack) };
+    let mut target = AttackedLab {
+        scenario: lab.scenario.clone(),
+        declared_promise: DeclaredPromise::decode(&block.lesson_text.attack),
+    };
     let mut preset = Preset { plan: target.default_plan(), settings: Vec::new() };
     let mut expected = None;
     for option in parse_options(options)? {

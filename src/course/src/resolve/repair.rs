@@ -1,11 +1,10 @@
 //! Decides which repair exercises a course has, and resolves each.
 
-use labs::attack::FaultGroup;
-use labs::attack::repair::{Exercise, RUN_LENGTH, Schedules};
+use attacks::repair::{Exercise, RUN_LENGTH, Schedules};
+use attacks::{FaultGroup, plans};
 use labs::encode_run;
 use model::scenario::ClientConfig;
-use registry::scripts::schedules::LATENCY;
-use registry::scripts::{Service, Stage, plans};
+use registry::scripts::{LATENCY, Service, Stage};
 use registry::{ProtocolConfig, Scenario};
 use sim::{Initiator, Network, Time};
 

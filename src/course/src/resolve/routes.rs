@@ -7,7 +7,7 @@ use crate::parse::spec::routes::{RouteSpec, RoutesSpec, SymptomsSpec};
 use crate::parse::toml_text::Parsed;
 use crate::problem::suggest;
 use crate::snippet::Snippet;
-use crate::types::routes::{Route, Stop, Symptom, Target};
+use crate::types::routes::{LessonLink, Route, Stop, Symptom};
 use crate::types::{Block, Lesson, Section};
 
 /// Resolves the routes, and drops any that lead only to omitted lessons.
@@ -79,7 +79,7 @@ fn resolve_stops(route: &RouteSpec, toml: Snippet<'_>, lessons: &[&Lesson], inde
     stops
 }
 
-fn overlap(a: &Target, b: &Target) -> bool {
+fn overlap(a: &LessonLink, b: &LessonLink) -> bool {
     a.lesson == b.lesson && (a.section == b.section || a.section.is_none() || b.section.is_none())
 }
 
@@ -98,7 +98,7 @@ fn split_reference(reference: &str) -> (&str, Option<&str>) {
     }
 }
 
-fn resolve_target(reference: Snippet<'_>, lessons: &[&Lesson], index: &CourseIndex) -> Option<Target> {
+fn resolve_target(reference: Snippet<'_>, lessons: &[&Lesson], index: &CourseIndex) -> Option<LessonLink> {
     let (id, anchor) = split_reference(reference.text);
     index.look_up_path(reference.with_text(id))?;
     // A lesson that is missing here has errors, which have been reported.
@@ -114,7 +114,7 @@ fn resolve_target(reference: Snippet<'_>, lessons: &[&Lesson], index: &CourseInd
 }
 
 /// Lists the lesson itself, its sections and its figures. A section takes as long as the speaker notes in it.
-fn list_targets(lesson: &Lesson) -> Vec<Target> {
+fn list_targets(lesson: &Lesson) -> Vec<LessonLink> {
     let mut targets = vec![lesson_target(lesson)];
     let mut sections = lesson.page.sections.iter().peekable();
     // Each figure's id, with the index of its section in `targets`.
@@ -141,13 +141,13 @@ fn list_targets(lesson: &Lesson) -> Vec<Target> {
         }
     }
     for (id, section_index) in figures {
-        targets.push(Target { anchor: Some(id.clone()), ..targets[section_index].clone() });
+        targets.push(LessonLink { anchor: Some(id.clone()), ..targets[section_index].clone() });
     }
     targets
 }
 
-fn lesson_target(lesson: &Lesson) -> Target {
-    Target {
+fn lesson_target(lesson: &Lesson) -> LessonLink {
+    LessonLink {
         lesson: lesson.id.clone(),
         path: lesson.path(),
         anchor: None,
@@ -159,8 +159,8 @@ fn lesson_target(lesson: &Lesson) -> Target {
     }
 }
 
-fn section_target(lesson: &Lesson, section: &Section, start_minute: u32) -> Target {
-    Target {
+fn section_target(lesson: &Lesson, section: &Section, start_minute: u32) -> LessonLink {
+    LessonLink {
         anchor: Some(section.anchor.clone()),
         section: Some(section.anchor.clone()),
         title: section.title.clone(),

@@ -2,8 +2,8 @@
 
 use std::collections::BTreeSet;
 
+use attacks::{AttackedLab, Preset};
 use check::hunt::FaultMix;
-use labs::attack::{Preset, Target};
 use labs::{Claim, Lab, LessonText, slowdown_to_fit};
 use registry::Scenario;
 use sim::{Initiator, Span, Time};
@@ -81,7 +81,7 @@ pub struct AttackClaim {
     /// The lab's id.
     pub lab: String,
     /// The lab's scenario, with the preset's settings applied.
-    pub target: Target,
+    pub target: AttackedLab,
     /// The options that are passed to the page.
     pub preset: Preset,
     pub expected: Option<ExpectedOutcome>,

@@ -1,6 +1,6 @@
 //! Repair exercises.
 
-use labs::attack::repair::Exercise;
+use attacks::repair::Exercise;
 
 /// A script with a planted bug, which the reader fixes until it survives an attack.
 #[derive(Clone, Debug, PartialEq, Eq)]

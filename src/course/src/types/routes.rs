@@ -20,7 +20,7 @@ impl Route {
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Stop {
-    pub target: Target,
+    pub target: LessonLink,
     /// The question that the stop answers.
     pub question: Option<String>,
     /// The answer in a sentence, for the summary at the route's end.
@@ -33,12 +33,12 @@ pub struct Symptom {
     pub text: String,
     /// Extra search terms.
     pub keywords: Vec<String>,
-    pub target: Target,
+    pub target: LessonLink,
 }
 
 /// A lesson or a section to link to. A link to a lab takes its title and minutes from the lab's section.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Target {
+pub struct LessonLink {
     /// The lesson's id.
     pub lesson: String,
     /// The lesson's path, relative to the site's root.

@@ -1,26 +1,26 @@
 //! Attacks on labs: their reports, and the `attack:` links that start them from a lesson.
 
+use attacks::{AttackOptions, AttackedLab, FaultGroup, Outcome, Report};
 use check::hunt::{self, HuntOptions, RunChecker};
-use labs::attack::{self, FaultGroup, Outcome, Plan, Report, Target};
 use registry::Scenario;
 
 use crate::common::{COURSE, HOME, manifest, read};
 
-fn lab_target(lab: &str) -> Target {
+fn lab_target(lab: &str) -> AttackedLab {
     let block = COURSE.lesson("finding-the-bug").and_then(|lesson| lesson.page.lab(lab)).expect("the lab exists");
-    Target { scenario: block.lab.scenario.clone(), declared_promise: None }
+    AttackedLab { scenario: block.lab.scenario.clone(), declared_promise: None }
 }
 
-fn run_attack(target: &Target, plan: &Plan) -> Vec<Report> {
+fn run_attack(target: &AttackedLab, plan: &AttackOptions) -> Vec<Report> {
     let mut reports = Vec::new();
-    attack::run(target, plan, &mut |report| reports.push(report)).expect("the scenario is valid");
+    attacks::run(target, plan, &mut |report| reports.push(report)).expect("the scenario is valid");
     reports
 }
 
 #[test]
 fn an_attack_finds_the_same_seed_as_a_hunt_and_its_counterexample_replays() {
     let target = lab_target("second-bug");
-    let plan = Plan { run_count: 2_000, ..Plan::default() };
+    let plan = AttackOptions { run_count: 2_000, ..AttackOptions::default() };
     let Some(Report::Shrunk(counterexample)) = run_attack(&target, &plan).pop() else {
         panic!("the attack found nothing")
     };
@@ -44,7 +44,7 @@ fn an_attack_finds_the_same_seed_as_a_hunt_and_its_counterexample_replays() {
 
 #[test]
 fn the_hard_bug_shows_in_the_run_that_its_lesson_names() {
-    let plan = Plan { first_seed: 8_071, run_count: 1, ..Plan::default() };
+    let plan = AttackOptions { first_seed: 8_071, run_count: 1, ..AttackOptions::default() };
     let Some(Report::Shrunk(counterexample)) = run_attack(&lab_target("hard-bug"), &plan).pop() else {
         panic!("the attack found nothing; measure the lesson's failure rates again")
     };
@@ -55,11 +55,11 @@ fn the_hard_bug_shows_in_the_run_that_its_lesson_names() {
 fn only_the_chosen_faults_are_injected() {
     for group in FaultGroup::ALL {
         let reports = run_attack(
-            &Target {
+            &AttackedLab {
                 scenario: Scenario { script: Vec::new(), ..lab_target("two-judges").scenario },
                 declared_promise: None,
             },
-            &Plan { run_count: 20, faults: vec![group], ..Plan::default() },
+            &AttackOptions { run_count: 20, faults: vec![group], ..AttackOptions::default() },
         );
         let marks = reports.iter().flat_map(|report| if let Report::Run(run) = report { &run.marks[..] } else { &[] });
         let groups: Vec<_> = marks.filter_map(|mark| mark.group).collect();
@@ -78,8 +78,9 @@ fn a_history_that_cannot_be_checked_is_undecided() {
         clients = [{ name = 'c1', write_every = '50ms', does = ['take'] }]
         until = '9s'";
     let (lab, _) = course::lab_file::parse("a.toml", text).unwrap();
-    let plan = Plan { run_count: 1, faults: Vec::new(), checks_linearizability: true, ..Plan::default() };
-    let first = run_attack(&Target { scenario: lab.scenario, declared_promise: None }, &plan).swap_remove(0);
+    let plan =
+        AttackOptions { run_count: 1, faults: Vec::new(), checks_linearizability: true, ..AttackOptions::default() };
+    let first = run_attack(&AttackedLab { scenario: lab.scenario, declared_promise: None }, &plan).swap_remove(0);
     assert!(matches!(&first, Report::Run(run) if matches!(run.outcome, Outcome::Undecided(_))), "{first:?}");
 }
 

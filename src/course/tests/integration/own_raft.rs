@@ -4,9 +4,9 @@ use std::collections::BTreeMap;
 use std::fs;
 use std::path::Path;
 
+use attacks::repair::Task;
+use attacks::{Outcome, Report};
 use course::repair::{AttackResult, Repair};
-use labs::attack::repair::Task;
-use labs::attack::{self, Outcome, Report};
 use registry::scripts::Stage;
 use serde::Deserialize;
 
@@ -156,12 +156,12 @@ fn a_counterexample_opens_from_its_link_and_from_its_number_until_it_is_fixed() 
         let exercise = &repair.exercise;
         let violation = |source: &str, task: &Task| {
             let mut last_report = None;
-            attack::repair::run(&exercise.schedules, source, task, &mut |report| last_report = Some(report)).unwrap();
+            attacks::repair::run(&exercise.schedules, source, task, &mut |report| last_report = Some(report)).unwrap();
             let Some(Report::Replayed { violation, .. }) = last_report else { panic!("{last_report:?}") };
             violation.as_ref().map(ToString::to_string)
         };
         let result = try_traps(repair, &exercise.script);
-        let open = Task::Open(result.failure_run.unwrap(), String::new());
+        let open = Task::Regenerate(result.failure_run.unwrap());
         assert_eq!(violation(&exercise.script, &Task::Replay(result.run_code.unwrap())), result.failure_summary);
         assert!(violation(&exercise.script, &open).is_some(), "{name}");
         assert_eq!(violation(&exercise.solution, &open), None, "{name}");

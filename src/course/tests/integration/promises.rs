@@ -1,8 +1,8 @@
 //! The labs' promises: attacks break the designs that the lessons show failing, and the fixes survive.
 
+use attacks::{AttackOptions, AttackedLab, Counterexample, DeclaredPromise, Outcome, Report};
 use check::hunt::with_random_faults;
 use labs::AttackMode;
-use labs::attack::{self, Counterexample, DeclaredPromise, Outcome, Plan, Report, Target};
 use labs::toml_writer::{LabHeader, to_lab_toml};
 use model::scenario::Scheduled;
 use model::testing::{ms, seeds};
@@ -11,17 +11,17 @@ use sim::{Action, Initiator, ProcessId, Time};
 use crate::common::COURSE;
 
 /// Returns each lab's name in `promises.txt`, its attack mode and its target.
-fn course_labs() -> impl Iterator<Item = (String, &'static AttackMode, Target)> {
+fn course_labs() -> impl Iterator<Item = (String, &'static AttackMode, AttackedLab)> {
     COURSE.lessons().flat_map(|lesson| lesson.page.labs()).map(|block| {
         let lab = &block.lab;
         let attack = &block.lesson_text.attack;
         let lesson: String = lab.number.chars().take_while(char::is_ascii_digit).collect();
-        let target = Target { scenario: lab.scenario.clone(), declared_promise: DeclaredPromise::decode(attack) };
+        let target = AttackedLab { scenario: lab.scenario.clone(), declared_promise: DeclaredPromise::decode(attack) };
         (format!("{lesson}/{}", lab.id), attack, target)
     })
 }
 
-fn lab_target(wanted: &str) -> Target {
+fn lab_target(wanted: &str) -> AttackedLab {
     let (_, _, target) = course_labs().find(|(name, ..)| name == wanted).expect("the lab exists");
     target
 }
@@ -50,7 +50,7 @@ fn expectations() -> Vec<Expectation> {
 
 /// Finds the first run that doesn't survive, without shrinking it. Returns a result for `promises.txt` and a
 /// description.
-fn first_failure(target: &Target, run_count: u64) -> Option<(&'static str, String)> {
+fn first_failure(target: &AttackedLab, run_count: u64) -> Option<(&'static str, String)> {
     target.validate().expect("the promise applies");
     let options = target.hunt_options(&target.default_plan());
     (0..=run_count).find_map(|seed| {
@@ -98,10 +98,10 @@ fn failing_designs_are_found_broken_and_their_fixes_survive() {
     assert!(failures.is_empty(), "{}", failures.join("\n"));
 }
 
-fn parse_target(text: &str) -> Target {
+fn parse_target(text: &str) -> AttackedLab {
     let (lab, lesson_text) = course::lab_file::parse_with_lesson_text("a.toml", text)
         .unwrap_or_else(|problems| panic!("{text}: {problems:?}"));
-    Target { scenario: lab.scenario, declared_promise: DeclaredPromise::decode(&lesson_text.attack) }
+    AttackedLab { scenario: lab.scenario, declared_promise: DeclaredPromise::decode(&lesson_text.attack) }
 }
 
 #[test]
@@ -114,18 +114,19 @@ fn the_file_that_the_page_saves_has_the_same_target() {
     }
 }
 
-fn find_counterexample(target: &Target) -> Option<Counterexample> {
+fn find_counterexample(target: &AttackedLab) -> Option<Counterexample> {
     find_counterexample_within(3, target)
 }
 
-fn find_counterexample_within(run_count: u32, target: &Target) -> Option<Counterexample> {
+fn find_counterexample_within(run_count: u32, target: &AttackedLab) -> Option<Counterexample> {
     let mut found = None;
     let mut on_report = |report| match report {
         Report::Shrunk(shrunk) => found = Some(shrunk),
         Report::Run(run) => assert!(!matches!(run.outcome, Outcome::Undecided(_)), "{run:?}"),
         _ => {}
     };
-    attack::run(target, &Plan { run_count, ..target.default_plan() }, &mut on_report).expect("the scenario is valid");
+    attacks::run(target, &AttackOptions { run_count, ..target.default_plan() }, &mut on_report)
+        .expect("the scenario is valid");
     found
 }
 
@@ -212,7 +213,7 @@ fn a_race_is_found_although_the_readers_run_avoids_it() {
 }
 
 /// Returns a database that can serve 30 requests a second and gets 28, with these actions and no declared promise.
-fn busy_database(actions: &[(&str, &str)]) -> Target {
+fn busy_database(actions: &[(&str, &str)]) -> AttackedLab {
     let at: Vec<_> =
         actions.iter().map(|(time, action)| format!("{{ time = '{time}', do = {{ {action} }} }}")).collect();
     parse_target(&format!(
@@ -264,8 +265,8 @@ fn bookkeeping_and_promises_that_do_not_apply_are_not_counted() {
     ));
     assert_eq!(shop.validate(), Ok(()));
     model::dials::set(&mut shop.scenario, "regions.stock", "serve").unwrap();
-    assert!(attack::run(&shop, &Plan::default(), &mut |report| panic!("{report:?}")).is_err());
-    let by_default = Target { declared_promise: None, ..shop }.promise();
+    assert!(attacks::run(&shop, &AttackOptions::default(), &mut |report| panic!("{report:?}")).is_err());
+    let by_default = AttackedLab { declared_promise: None, ..shop }.promise();
     assert!(by_default.waived.contains(&stock) && !by_default.checked.contains(&stock));
 }
 

@@ -6,9 +6,9 @@
 use std::fs;
 use std::path::Path;
 
+use attacks::repair::Task;
+use attacks::{Outcome, Report};
 use course::repair::Repair;
-use labs::attack::repair::Task;
-use labs::attack::{self, Outcome, Report};
 
 use crate::common::COURSE;
 
@@ -113,7 +113,7 @@ fn a_failure_is_replayed_before_the_attack_continues() {
         Report::Replayed { .. } => replayed_after.push(run_count),
         _ => {}
     };
-    attack::repair::run(&exercise.schedules, &exercise.script, &Task::Attack(200), &mut on_report).unwrap();
+    attacks::repair::run(&exercise.schedules, &exercise.script, &Task::Attack(200), &mut on_report).unwrap();
     assert_eq!((replayed_after, run_count), (vec![exercise.trap_titles.len()], 200));
 }
 
@@ -219,7 +219,7 @@ fn replaying_a_shrunk_failure_still_demands_answers() {
     let replay = Task::Replay(repair.attack(&source("wrong-commits-on-timeout")).run_code.unwrap());
     let replay_violation = |source: &str| {
         let mut last_report = None;
-        attack::repair::run(&repair.exercise.schedules, source, &replay, &mut |report| last_report = Some(report))
+        attacks::repair::run(&repair.exercise.schedules, source, &replay, &mut |report| last_report = Some(report))
             .unwrap();
         let Some(Report::Replayed { violation, .. }) = last_report else { panic!("{last_report:?}") };
         violation.as_ref().map(ToString::to_string)
@@ -234,7 +234,7 @@ fn a_replay_has_the_error_that_stopped_a_node() {
     let script_error = |source: &str| {
         let replay = Task::Replay(exercise.schedules.traps[0].clone());
         let mut last_report = None;
-        attack::repair::run(&exercise.schedules, source, &replay, &mut |report| last_report = Some(report)).unwrap();
+        attacks::repair::run(&exercise.schedules, source, &replay, &mut |report| last_report = Some(report)).unwrap();
         let Some(Report::Replayed { sequence, .. }) = last_report else { panic!("{last_report:?}") };
         sequence.script_error
     };

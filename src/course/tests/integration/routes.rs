@@ -1,7 +1,7 @@
 //! Routes and symptoms: they take numbers, titles and minutes from the lessons, and their links are checked.
 
 use course::Course;
-use course::routes::Target;
+use course::routes::LessonLink;
 
 use crate::common::{self, COURSE};
 
@@ -21,7 +21,7 @@ fn read(file: &str, text: &str) -> Result<Course, String> {
     ])
 }
 
-fn read_symptom_target(to: &str) -> Result<Target, String> {
+fn read_symptom_target(to: &str) -> Result<LessonLink, String> {
     let text = format!("[[symptom]]\ntext = \"It's down\"\nto = \"{to}\"\nalso = [\"outage\"]\n");
     read("symptoms.toml", &text).map(|course| course.symptoms[0].target.clone())
 }
@@ -38,7 +38,7 @@ fn a_target_has_the_title_and_minutes_of_its_lesson_or_section() {
         ("leaders#two-labs", (Some("two-labs"), "Two labs", 3, 7)),
         ("leaders#split", (Some("split"), "Two labs", 3, 7)),
     ] {
-        let Target { anchor, title, start_minute: start, minutes, .. } = read_symptom_target(to).unwrap();
+        let LessonLink { anchor, title, start_minute: start, minutes, .. } = read_symptom_target(to).unwrap();
         assert_eq!((anchor.as_deref(), &*title, start, minutes), expected);
     }
 }

@@ -37,7 +37,7 @@ pub enum AttackMode {
     /// The protocol's invariants.
     #[default]
     Invariants,
-    /// An encoded [`DeclaredPromise`](crate::attack::DeclaredPromise). Decoding it late keeps the decoder out of the
+    /// An encoded `attacks::DeclaredPromise`. Decoding it late keeps the decoder out of the
     /// first WASM chunk.
     Promise(String),
     /// The lab has no such button.

@@ -13,7 +13,7 @@ use crate::{Cluster, Ctx, Note, OwnRaftProcess, Timer};
 #[derive(Clone, Debug)]
 pub struct Client {
     cluster: Rc<Cluster>,
-    pub(crate) inner: scripts::Client,
+    pub inner: scripts::Client,
 }
 
 impl Client {

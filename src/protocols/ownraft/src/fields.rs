@@ -9,13 +9,13 @@ use sim::{OpId, ProcessId};
 use crate::{Cluster, Stage};
 
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) struct Fields {
+pub struct Fields {
     pub(crate) role: Role,
-    pub(crate) term: u64,
-    pub(crate) vote: Option<ProcessId>,
-    pub(crate) log: Log,
+    pub term: u64,
+    pub vote: Option<ProcessId>,
+    pub log: Log,
     /// A faulty script can put it beyond the end of the log.
-    pub(crate) commit: u64,
+    pub commit: u64,
 }
 
 /// A field that can't be read, with the value that it has.
@@ -84,7 +84,7 @@ impl Fields {
         Ok(())
     }
 
-    pub(crate) fn is_leader(&self) -> bool {
+    pub fn is_leader(&self) -> bool {
         self.role == Role::Leader
     }
 

@@ -2,21 +2,19 @@
 //!
 //! Each `server` runs a node of the protocol `scripts`, and after every handler reads five agreed `fields` from it.
 //! They fill Raft's picture, and the `invariants` judge them. Messages and all other state are the script's own.
-//! Each `change` of them goes into the trace, from which `story` picks the few steps that explain a failure.
-//! The attack takes its runs from [`plans`], whose faults follow those fields instead of the clock.
+//! Each `change` of them goes into the trace, from which `view::story` picks the few steps that explain a failure.
 
 mod change;
 mod client;
+pub mod clusters;
 mod config;
 mod disk;
 mod fields;
 mod given;
 mod invariants;
 mod message;
-pub mod plans;
 mod progress;
 mod server;
-mod story;
 mod system;
 mod view;
 mod words;
@@ -33,10 +31,12 @@ use self::change::Change;
 use self::client::Client;
 use self::disk::ServerDisk;
 use self::invariants::InvariantMonitor;
-use self::message::Message;
-use self::server::Server;
+
 pub use config::{OwnRaftConfig, Stage};
+pub use fields::Fields;
+pub use message::{Kind, Message};
 pub use progress::PROGRESS;
+pub use server::{ELECTION_TIMER, Server};
 
 pub(crate) type Ctx<'a> = Context<'a, OwnRaftProcess>;
 
@@ -105,7 +105,7 @@ impl Protocol for OwnRaft {
     type Monitor = InvariantMonitor;
 
     const TIMERS: &[(&str, Timer)] = &[
-        (server::ELECTION_TIMER, Timer::Election),
+        (ELECTION_TIMER, Timer::Election),
         (server::HEARTBEAT_TIMER, Timer::Heartbeat),
         ("write", Timer::Other(scripts::Timer::NextOp)),
         ("retry", Timer::Other(scripts::Timer::Retry)),
@@ -151,7 +151,7 @@ impl Protocol for OwnRaft {
     }
 }
 
-fn running_servers(processes: &[Option<OwnRaftProcess>]) -> impl Iterator<Item = &Server> + Clone {
+pub fn running_servers(processes: &[Option<OwnRaftProcess>]) -> impl Iterator<Item = &Server> + Clone {
     processes.iter().flatten().filter_map(OwnRaftProcess::server)
 }
 

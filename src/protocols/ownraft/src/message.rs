@@ -12,7 +12,7 @@ use crate::fields::{Fields, term_of};
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Message {
     pub(crate) body: scripts::Message,
-    pub(crate) kind: Kind,
+    pub kind: Kind,
     /// The sender's term; 0 for a client.
     pub(crate) term: u64,
     /// The end of the sender's log.
@@ -20,7 +20,7 @@ pub struct Message {
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub(crate) enum Kind {
+pub enum Kind {
     RequestVote,
     Vote,
     /// The answer to a candidate that doesn't get the vote, or to a message of an earlier term.
@@ -49,7 +49,7 @@ impl Kind {
     pub(crate) const NAMES: [&str; 9] =
         ["RequestVote", "vote", "refusal", "heartbeat", "AppendEntries", "answer", "request", "reply", "message"];
 
-    pub(crate) const fn name(self) -> &'static str {
+    pub const fn name(self) -> &'static str {
         Self::NAMES[self as usize]
     }
 }

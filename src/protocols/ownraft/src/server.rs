@@ -12,31 +12,31 @@ use crate::fields::{Fields, InvalidField};
 use crate::message::{Message, Received};
 use crate::{Cluster, Ctx, Note, OwnRaftProcess, Timer, given};
 
-pub(crate) const ELECTION_TIMER: &str = "election";
+pub const ELECTION_TIMER: &str = "election";
 pub(crate) const HEARTBEAT_TIMER: &str = "heartbeat";
 
 #[derive(Clone, Debug)]
 pub struct Server {
-    pub(crate) id: ProcessId,
+    pub id: ProcessId,
     cluster: Rc<Cluster>,
-    pub(crate) node: Node,
+    pub node: Node,
     /// As of the last handler that left them valid.
-    pub(crate) fields: Fields,
+    pub fields: Fields,
     /// The `this` that they were read from.
     fields_source: Value,
     pub(crate) invalid_field: Option<InvalidField>,
     pub(crate) election: Election,
     has_started: bool,
-    pub(crate) election_timer: Option<ElectionTimer>,
+    pub election_timer: Option<ElectionTimer>,
     /// The ids of the requests that its latest step answered.
     pub(crate) answered_ids: Vec<Rc<str>>,
     /// The number of messages that it has sent to other servers.
-    pub(crate) sent_count: u32,
+    pub sent_count: u32,
 }
 
 /// The election timer, as the script has set it.
 #[derive(Clone, Copy, Debug)]
-pub(crate) struct ElectionTimer {
+pub struct ElectionTimer {
     set_at: Time,
     pub(crate) length: Span,
     /// The number of times in a row that a follower has restarted it while refusing a vote.

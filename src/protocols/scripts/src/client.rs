@@ -83,7 +83,7 @@ impl Client {
         self.letter() + &self.started.to_string()
     }
 
-    pub(crate) const fn is_busy(&self) -> bool {
+    pub const fn is_busy(&self) -> bool {
         self.pending.is_some() || self.unsatisfied.is_some()
     }
 

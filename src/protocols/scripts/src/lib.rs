@@ -3,7 +3,6 @@
 //! Every `node` runs the same handlers, through the `interpreter`. Between handlers its state is a plain `value`, so a
 //! run can be cloned, hashed and rewound like any other. A `service` says what each `client` asks and which answers
 //! are right. The `invariants` look only at those answers, so a script can keep its state however it likes.
-//! The attack on a repair takes its hardest runs from [`schedules`].
 //!
 //! The protocol `ownraft` runs these nodes and clients inside its own.
 
@@ -14,7 +13,6 @@ mod interpreter;
 mod invariants;
 pub mod limits;
 mod node;
-pub mod schedules;
 mod service;
 mod settings;
 mod system;
@@ -33,27 +31,27 @@ pub use config::{ScriptsConfig, Source};
 pub use interpreter::{HandlerCache, Input, ScriptError, check_syntax};
 pub use invariants::{InvariantMonitor, NO_ERRORS, Violation};
 pub use node::{DiskState, Handled, Node};
-pub use service::{Request, Service};
+pub use service::{ANSWER_WITHIN, LATENCY, Request, Service};
 pub use value::Value;
 pub use view::handlers;
-pub use words::{kind_of, quoted};
+pub use words::{id_of, kind_of, quoted};
 
 /// A process's interface to the simulator during one step.
-pub(crate) type Ctx<'a> = Context<'a, ScriptsProcess>;
+pub type Ctx<'a> = Context<'a, ScriptsProcess>;
 
 /// The protocol.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Scripts {
-    cluster: Cluster,
-    clients: Vec<ClientConfig>,
+    pub cluster: Cluster,
+    pub clients: Vec<ClientConfig>,
 }
 
 /// The facts about the run that every process knows.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Cluster {
-    node_count: u8,
-    client_count: u8,
-    config: Arc<ScriptsConfig>,
+    pub node_count: u8,
+    pub client_count: u8,
+    pub config: Arc<ScriptsConfig>,
 }
 
 impl Cluster {

@@ -14,8 +14,10 @@ pub(crate) const ABORTED: &str = "aborted";
 /// Arguments, in no order. Twelve of the largest amount don't overdraw the payer.
 const NUMBERS: [i64; 6] = [7, 3, 30, 10, 25, 1];
 const ITEMS: [&str; 6] = ["lamp", "vase", "rug", "sofa", "desk", "mug"];
+/// The time that every message of a repair takes, so that a fault hits the message that it is meant for.
+pub const LATENCY: Span = Span::from_millis(10);
 /// The time after the last fault by which every request needs an answer.
-pub(crate) const ANSWER_WITHIN: Span = Span::from_secs(20);
+pub const ANSWER_WITHIN: Span = Span::from_secs(20);
 
 model::named_enum! {
     /// The service that the nodes provide together.
@@ -119,12 +121,12 @@ impl Service {
     }
 
     /// Returns the number of nodes that may stay down.
-    pub(crate) const fn tolerated_crashes(self, nodes: u8) -> u8 {
+    pub const fn tolerated_crashes(self, nodes: u8) -> u8 {
         if self.nodes_min() == 1 { nodes.saturating_sub(1) / 2 } else { 0 }
     }
 
     /// Returns a client's update with one of a few arguments, or its query if it never updates.
-    pub(crate) fn update(self, client: u8, nth: usize) -> Request {
+    pub fn update(self, client: u8, nth: usize) -> Request {
         let number = NUMBERS[nth % NUMBERS.len()];
         match self {
             Self::Register if client > 0 => Request::Read,
@@ -138,7 +140,7 @@ impl Service {
     }
 
     /// Returns one of its queries. Consensus has only proposals.
-    pub(crate) fn query(self, nth: usize) -> Request {
+    pub fn query(self, nth: usize) -> Request {
         match self {
             Self::Register | Self::Counter => Request::Read,
             Self::Orders => Request::List,
@@ -148,7 +150,7 @@ impl Service {
     }
 
     /// Returns the requests that reveal the state at the end of a run, each with its client.
-    pub(crate) fn final_requests(self) -> impl Iterator<Item = (u8, Request)> {
+    pub fn final_requests(self) -> impl Iterator<Item = (u8, Request)> {
         let clients: &[u8] = match self {
             Self::Counter => &[1],
             Self::Register => &[1, 2],
@@ -200,7 +202,7 @@ impl Request {
     }
 
     /// Returns the node that it has to go to, unless any will do.
-    pub(crate) const fn fixed_node(&self) -> Option<ProcessId> {
+    pub const fn fixed_node(&self) -> Option<ProcessId> {
         match self {
             Self::Order(_) | Self::Transfer(_) => Some(ProcessId(0)),
             Self::List | Self::Balance { of_payer: true } => Some(ProcessId(1)),

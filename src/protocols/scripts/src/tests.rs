@@ -2,13 +2,13 @@
 
 use std::sync::Arc;
 
+use model::Op;
 use model::rng::SeededRng;
+use model::scenario::Scenario;
 use model::testing::{self, A, StandaloneConfig, action_at, ms};
-use model::{Op, scenario::Scenario};
 use sim::{Action, ProcessId};
 
 use crate::interpreter::{self, Call, Execution, Input, Output};
-use crate::schedules::{Faults, Target};
 use crate::{Cluster, Scripts, ScriptsConfig, Service, Source, Value, check_syntax, limits};
 
 fn config(source: &str) -> ScriptsConfig {
@@ -63,25 +63,6 @@ fn a_crash_keeps_the_disk_and_nothing_else() {
     scenario.script =
         vec![action_at(100, Action::Crash(A.into())), action_at(120, Action::Restart(A.into())), action_at(200, read)];
     assert!(violation(&scenario).unwrap().starts_with("c1 reads [2, 1],"));
-}
-
-#[test]
-fn only_a_limit_is_about_capacity_whatever_an_error_says() {
-    let cases = [
-        ("loop { }", true),
-        ("let a = []; a.pad(2600, #{ n: 0 }); send(0, a);", true),
-        ("let n = 2; loop { n *= n; }", true),
-        ("let n = 0; 1 / n;", false),
-        ("throw \"no entries\";", false),
-        ("this.flood();", false),
-    ];
-    for (body, expected) in cases {
-        let source = format!("fn on_start() {{ {body} }}");
-        let (scenario, faults) = (scenario(&source), Faults { crashes: false, losses: false, delays: false });
-        let target = Target::new(&scenario, &config(&source), faults);
-        assert!(violation(&scenario).is_some(), "{body}");
-        assert_eq!(target.exceeds_capacity(&scenario, ms(0)), expected, "{body}");
-    }
 }
 
 #[test]

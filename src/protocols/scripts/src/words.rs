@@ -143,7 +143,7 @@ pub fn quoted(value: &Value) -> String {
     }
 }
 
-pub(crate) fn id_of(request: &Value) -> &str {
+pub fn id_of(request: &Value) -> &str {
     request.get("id").and_then(Value::as_text).unwrap_or_default()
 }
 

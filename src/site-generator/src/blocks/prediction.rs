@@ -35,7 +35,7 @@ pub(crate) fn question(prediction: &Prediction) -> Markup {
                     }
                 } @else if let Some(attack) = &prediction.attack {
                     button.btn.is-main.needs-script type="button" value="keep" data-do="attack"
-                        data-value=(labs::attack::encode_message(&attack.preset)) {
+                        data-value=(attacks::encode_message(&attack.preset)) {
                         "Attack it, and see"
                     }
                 } @else {

@@ -1,21 +1,21 @@
 //! The links that lead a reader along a route, from one stop to the next.
 
 use course::Lesson;
-use course::routes::{Route, Target};
+use course::routes::{LessonLink, Route};
 use maud::{Markup, html};
 
 use super::context::Context;
 use super::text::inline_markup;
 
 /// Returns the link to a target. The route goes into the query string, where `modules/routes.js` reads it.
-pub(crate) fn href(context: &Context, target: &Target, route: Option<&Route>) -> String {
+pub(crate) fn href(context: &Context, target: &LessonLink, route: Option<&Route>) -> String {
     let query = route.map(|route| format!("?route={}", route.id)).unwrap_or_default();
     let fragment = target.anchor.as_ref().map(|anchor| format!("#{anchor}")).unwrap_or_default();
     context.links.to(&format!("{}{query}{fragment}", target.path))
 }
 
 /// Renders a target's title in its lesson's language.
-pub(crate) fn target_title(context: &Context, target: &Target) -> Markup {
+pub(crate) fn target_title(context: &Context, target: &LessonLink) -> Markup {
     let lesson_title = context.course.entry(&target.lesson).map_or("", |entry| &entry.title);
     context.text_of(lesson_title, inline_markup(&target.title))
 }

@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 use std::path::Path;
 
-use course::routes::{Route, Stop, Symptom, Target};
+use course::routes::{LessonLink, Route, Stop, Symptom};
 use course::{
     Block, Course, Entry, Home, Incident, Lesson, Meta, Page, Part, Prediction, Recall, Redirect, Section,
     SpeakerNotes, Term, Track, Workshops,
@@ -175,8 +175,8 @@ fn workshops() -> Workshops {
 }
 
 /// A whole lesson, or one of its sections.
-fn target(lesson: &str, section: Option<&str>, name: &str) -> Target {
-    Target {
+fn target(lesson: &str, section: Option<&str>, name: &str) -> LessonLink {
+    LessonLink {
         lesson: lesson.into(),
         path: format!("part/{lesson}/"),
         anchor: section.map(Into::into),
@@ -190,7 +190,7 @@ fn target(lesson: &str, section: Option<&str>, name: &str) -> Target {
 
 /// A route of two sections, and one of two lessons.
 fn two_routes() -> Vec<Route> {
-    let route = |id: &str, targets: [Target; 2]| Route {
+    let route = |id: &str, targets: [LessonLink; 2]| Route {
         id: id.into(),
         title: id.to_uppercase(),
         blurb: None,

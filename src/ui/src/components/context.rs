@@ -7,10 +7,10 @@ use leptos::reactive::effect::ImmediateEffect;
 use send_wrapper::SendWrapper;
 use viz::dom::events::with_current_figure;
 use viz::dom::page::{document, focus_without_scrolling};
+use viz::figure::command::Command;
+use viz::figure::handle::LabHandle;
 use viz::lab::state::LabState;
 use viz::live::scheduler::{self, RenderTask};
-use viz::stage::command::Command;
-use viz::stage::handle::LabHandle;
 
 use super::mounting::after_render;
 
@@ -82,7 +82,7 @@ impl LabContext {
     /// Changes the lab's state. Like a command, it clears the last notice first.
     pub(super) fn update<T>(self, change: impl FnOnce(&LabState) -> T) -> T {
         self.with_untracked(|state| {
-            state.notice.set(String::new());
+            state.feedback.notice.set(String::new());
             change(state)
         })
     }
@@ -91,6 +91,12 @@ impl LabContext {
     pub(super) fn send(self, command: impl Into<Command>) {
         let handle = self.handle();
         with_current_figure(&handle.figure, || handle.send(command));
+    }
+
+    /// Acts on the run. An error is the run's refusal, which the lab shows too.
+    pub(super) fn act(self, action: sim::Action<model::Op>) -> Result<(), String> {
+        let handle = self.handle();
+        with_current_figure(&handle.figure, || handle.act(action))
     }
 
     /// Returns a view that is rendered from the lab's state, and updated in place when that changes.

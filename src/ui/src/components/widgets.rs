@@ -2,11 +2,12 @@
 
 use leptos::prelude::*;
 use maud::Markup;
+use pictures::snapshot::Selection;
+use pictures::words;
 use sim::{EventId, Time};
 use viz::dom::page::{document, field_value, find_all, focus};
-use viz::lab::state::{LabState, Selection};
+use viz::lab::state::LabState;
 use viz::live::parts::keep_part_drawn;
-use viz::stage::words;
 use wasm_bindgen::JsCast;
 use web_sys::{Element, Event};
 
@@ -52,7 +53,7 @@ pub(super) fn EventButton(
     #[prop(default = "event")] class: &'static str,
 ) -> impl IntoView {
     let (lab, this) = (use_lab(), Selection::Event(event));
-    let is_selected = lab.with_untracked(|state| state.selection.get() == this);
+    let is_selected = lab.with_untracked(|state| state.focus.selection.get() == this);
     view! {
         <button class=class type="button" data-event=event.0 aria-pressed=is_selected.then_some("true")
             on:click=move |_| lab.update(|state| state.select(this)) inner_html=label.0></button>
@@ -89,7 +90,7 @@ pub(super) fn narration_view(state: &LabState, text: &str) -> AnyView {
 }
 
 pub(super) fn render_narration(state: &LabState, text: &str) -> Markup {
-    words::render_narration(state, text, &words::process_names(&state.snapshot.get().view))
+    viz::figure::narration::render_narration(state, text, &words::process_names(&state.snapshot.get().view))
 }
 
 /// Returns the value of an ARIA state.

@@ -1,9 +1,8 @@
-//! DOM utilities that know nothing about labs: events, icons, number formatting, and patching markup into the page.
+//! DOM utilities that know nothing about labs: events, icons, and patching markup into the page.
 
 pub mod events;
 pub(crate) mod icon;
 pub(crate) mod markup;
-pub mod number;
 pub mod page;
 pub mod patch;
 pub mod sight;

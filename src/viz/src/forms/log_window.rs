@@ -1,9 +1,8 @@
 //! The rows and columns of the log table that are in the page. Long logs are virtualized.
 
 use model::view::{NodeView, Role, View};
+use pictures::layout::connected_components;
 use sim::ProcessId;
-
-use crate::stage::layout::connected_components;
 
 /// How many positions beyond those in sight are drawn. The first is a multiple of it, plus 1, so that scrolling seldom
 /// draws anything.

@@ -4,10 +4,11 @@ use std::sync::Arc;
 
 use model::dials;
 use model::settings::Dial;
+use pictures::timeline::runs::branch_letter;
 use reactive_graph::prelude::*;
 use registry::Scenario;
 
-use super::state::{LabState, branch_letter};
+use super::state::LabState;
 
 /// A run that the main run can be compared with.
 pub struct ComparisonCandidate {
@@ -128,8 +129,8 @@ impl LabState {
                 *beside.name.borrow_mut() = candidate.name.clone();
                 beside.invalidate();
             }
-            Some(Err(problem)) => self.notice.set(problem.to_string()),
-            None => self.notice.set("That run can't be had any more.".to_owned()),
+            Some(Err(problem)) => self.feedback.notice.set(problem.to_string()),
+            None => self.feedback.notice.set("That run can't be had any more.".to_owned()),
         }
         self.refresh();
     }

@@ -4,16 +4,16 @@ use std::sync::Arc;
 
 use labs::{Holdings, LessonSentence};
 use model::Op;
-use model::view::scene::Move;
-use model::view::scene::SceneKind;
-use model::view::{CutView, LOSS_DISPLAY_TIME, Status};
+use model::view::scene::{Move, SceneKind};
+use model::view::{LOSS_DISPLAY_TIME, Status};
+use pictures::snapshot::{Selection, Snapshot, SnapshotRequest};
 use reactive_graph::prelude::*;
 use registry::{Run, Scenario};
 use sim::{Action, Initiator, ProcessId, Span, Time};
 
 use super::attempt::{ChallengeAttempt, without_reader_actions};
-use super::snapshot::{Snapshot, SnapshotRequest};
-use super::state::{LabState, Selection};
+use super::sheet::snapshot_request;
+use super::state::LabState;
 
 /// While nothing happens, the timeline's lanes may lag by `1 / LANES_LAG_DIVISOR` of the run: a few pixels.
 const LANES_LAG_DIVISOR: u64 = 128;
@@ -41,13 +41,13 @@ impl LabState {
 
     /// Pauses, and checks the challenge at this moment.
     pub(crate) fn pause(&self) {
-        self.playing.set(false);
+        self.playback.playing.set(false);
         self.refresh();
     }
 
     /// Pauses, and seeks to a time.
     pub fn pause_at(&self, at: Time) {
-        self.playing.set(false);
+        self.playback.playing.set(false);
         self.seek(at);
     }
 
@@ -78,14 +78,14 @@ impl LabState {
         self.with_run(|run| self.scenario.update_from(run));
         // Until the hooks have loaded, assume that any change departs from the lesson's run.
         self.is_lesson_run.set(self.hooks.get().is_some_and(|rest| (rest.is_lesson_run)(self)));
-        self.experiment_outcome.take();
+        self.playback.experiment_outcome.take();
         self.comparison.invalidate();
         self.scenario_changed.notify();
     }
 
     fn pause_if_run_ended(&self) {
         if self.with_run(|run| run.cursor_time() >= run.end_time()) {
-            self.playing.set(false);
+            self.playback.playing.set(false);
             if let Some(rest) = self.hooks.get() {
                 (rest.after_update)(self, true);
             }
@@ -100,23 +100,24 @@ impl LabState {
     /// Updates the snapshot from the run. `known` reuses the valid parts of the last one, and `is_playback` means that only
     /// playback caused the update.
     fn update_snapshot(&self, known: bool, is_playback: bool) {
-        let (picked, span) = (self.selection.get_untracked(), self.zoomed_span.get_untracked());
+        let (picked, span) = (self.focus.selection.get_untracked(), self.focus.zoomed_span.get_untracked());
         let wanted = SnapshotRequest {
             compute_details: self.compute_details.get(),
-            ..SnapshotRequest::of(self.open_sheet.get_untracked(), picked, span)
+            zoomed_span: span,
+            ..snapshot_request(self.details.open_sheet.get_untracked(), picked)
         };
         let old = self.snapshot.get_untracked();
         let last = Some(&*old).filter(|_| known);
         let mut snapshot = self.with_run(|run| Snapshot::of(run, wanted, last));
         let mut has_met_violation = false;
         // Playback stops at the event that violates an invariant, unless it is heading for a question's answer.
-        if self.playing.get_untracked()
+        if self.playback.playing.get_untracked()
             && snapshot.view.at > old.view.at
             && !self.has_answer_ahead()
-            && self.play_until.get().is_none()
+            && self.playback.play_until.get().is_none()
             && let Some(at) = first_new_violation_time(&old, &snapshot)
         {
-            self.playing.set(false);
+            self.playback.playing.set(false);
             has_met_violation = true;
             snapshot = self.with_run(|run| {
                 run.seek(at);
@@ -131,15 +132,15 @@ impl LabState {
         if let Some(rest) = self.hooks.get().filter(|_| !self.is_following_text()) {
             (rest.announce)(self, &old, &snapshot);
         }
-        self.is_playback_update.set(is_playback && self.playing.get_untracked());
+        self.playback.is_playback_update.set(is_playback && self.playback.playing.get_untracked());
         self.snapshot.set(Arc::new(snapshot));
-        self.is_playback_update.set(false);
+        self.playback.is_playback_update.set(false);
         if let Some(rest) = self.hooks.get() {
             // Check the goals whenever playback has stopped, for whatever reason.
-            (rest.after_update)(self, !self.playing.get_untracked());
+            (rest.after_update)(self, !self.playback.playing.get_untracked());
         }
-        if has_met_violation && self.attempt.with_untracked(ChallengeAttempt::is_solution_unfinished) {
-            self.playing.set(true);
+        if has_met_violation && self.challenge.attempt.with_untracked(ChallengeAttempt::is_solution_unfinished) {
+            self.playback.playing.set(true);
         }
     }
 
@@ -150,9 +151,9 @@ impl LabState {
 
     /// Pauses, and steps one event forward.
     pub(crate) fn step_forward(&self) {
-        self.playing.set(false);
+        self.playback.playing.set(false);
         if !self.seek_to_next_event() {
-            self.notice.set("Nothing more happens in this run.".to_owned());
+            self.feedback.notice.set("Nothing more happens in this run.".to_owned());
         }
     }
 
@@ -165,7 +166,7 @@ impl LabState {
 
     /// Pauses, and steps one event back.
     pub(crate) fn step_back(&self) {
-        self.playing.set(false);
+        self.playback.playing.set(false);
         self.with_run(|run| {
             let previous = run.previous_event_time().unwrap_or(Time::ZERO);
             run.seek(previous);
@@ -178,10 +179,10 @@ impl LabState {
         if self.with_run(|run| run.cursor_time() >= run.end_time()) {
             self.seek(Time::ZERO);
         }
-        if self.playing.get_untracked() {
+        if self.playback.playing.get_untracked() {
             self.pause();
         } else {
-            self.playing.set(true);
+            self.playback.playing.set(true);
             self.refresh();
         }
     }
@@ -190,33 +191,38 @@ impl LabState {
     pub fn play_to(&self, stop: Option<(Time, u32)>) {
         self.clear_scheduled_stop();
         if let Some((at, slowed)) = stop {
-            let before = self.slowdown.get_untracked();
-            self.play_until.set(Some((at.min(self.with_run(|run| run.end_time())), before)));
+            let before = self.playback.slowdown.get_untracked();
+            self.playback.play_until.set(Some((at.min(self.with_run(|run| run.end_time())), before)));
             if before == self.lab().slowdown {
-                self.slowdown.set(slowed);
+                self.playback.slowdown.set(slowed);
             }
         }
-        self.playing.set(true);
+        self.playback.playing.set(true);
     }
 
     /// Pauses once playback reaches `play_until`.
     pub(crate) fn pause_if_stop_reached(&self) {
-        let Some((at, _)) = self.play_until.get().filter(|(at, _)| self.now() >= *at) else { return };
+        let Some((at, _)) = self.playback.play_until.get().filter(|(at, _)| self.now() >= *at) else { return };
         self.clear_scheduled_stop();
-        if self.playing.get_untracked() {
+        if self.playback.playing.get_untracked() {
             self.pause_at(at);
         }
         if let Some(LessonSentence { mut text, .. }) =
-            self.experiment_outcome.borrow().clone().filter(|outcome| outcome.at == at)
+            self.playback.experiment_outcome.borrow().clone().filter(|outcome| outcome.at == at)
         {
             text.retain(|letter| !matches!(letter, '*' | '`'));
-            self.announcement.set(text);
+            self.feedback.announcement.set(text);
         }
     }
 
     /// Skips the rest of the span being played, if any, plus `span`.
     pub(crate) fn skip_beyond_playback(&self, span: Span) {
-        let from = self.play_until.get().filter(|_| self.playing.get_untracked()).map_or(self.now(), |(at, _)| at);
+        let from = self
+            .playback
+            .play_until
+            .get()
+            .filter(|_| self.playback.playing.get_untracked())
+            .map_or(self.now(), |(at, _)| at);
         self.skip_ahead(from.since(self.now()) + span);
     }
 
@@ -224,28 +230,29 @@ impl LabState {
     pub(crate) fn skip_ahead(&self, span: Span) {
         let to = self.now() + span;
         self.clear_scheduled_stop();
-        self.playing.set(false);
+        self.playback.playing.set(false);
         self.check_challenge_until(to);
         self.pause_at(to);
     }
 
     /// Sets the reader's speed, which also outlasts the span being played.
     pub fn set_slowdown(&self, slowed: u32) {
-        self.play_until.set(self.play_until.get().map(|(at, _)| (at, slowed)));
-        self.slowdown.set(slowed);
+        self.playback.play_until.set(self.playback.play_until.get().map(|(at, _)| (at, slowed)));
+        self.playback.slowdown.set(slowed);
     }
 
     pub(super) fn clear_scheduled_stop(&self) {
-        if let Some((_, slowed)) = self.play_until.take() {
-            self.slowdown.set(slowed);
+        if let Some((_, slowed)) = self.playback.play_until.take() {
+            self.playback.slowdown.set(slowed);
         }
     }
 
     /// Applies a reader's action now. Returns whether it was accepted.
-    pub fn apply_action(&self, action: Action<Op>) -> bool {
-        let spent = self.with_run(|run| self.attempt.with_untracked(|t| t.refusal_for(&action, self.challenge(), run)));
+    pub(crate) fn apply_action(&self, action: Action<Op>) -> bool {
+        let spent = self
+            .with_run(|run| self.challenge.attempt.with_untracked(|t| t.refusal_for(&action, self.challenge(), run)));
         if let Some(why) = spent {
-            self.notice.set(why);
+            self.feedback.notice.set(why);
             return false;
         }
         let is_invited = self.invites_cut();
@@ -253,11 +260,11 @@ impl LabState {
         let result = self.with_run(|run| run.act(action));
         let done = match result {
             Ok(()) => {
-                self.notice.set(String::new());
+                self.feedback.notice.set(String::new());
                 true
             }
             Err(refusal) => {
-                self.notice.set(refusal.0);
+                self.feedback.notice.set(refusal.0);
                 false
             }
         };
@@ -277,8 +284,8 @@ impl LabState {
     /// Starts the lesson's run anew, so that the timeline shows nothing that comes after `at`.
     pub(crate) fn reset_and_seek(&self, at: Time) {
         self.clear_scheduled_stop();
-        self.playing.set(false);
-        self.attempt.set(ChallengeAttempt::new(self.challenge()));
+        self.playback.playing.set(false);
+        self.challenge.attempt.set(ChallengeAttempt::new(self.challenge()));
         self.swap_in_run(self.lab().start(), at);
     }
 
@@ -288,7 +295,7 @@ impl LabState {
             let readers = self.scenario.scenario();
             self.reset_and_seek(at);
             self.comparison.remember_previous_scenario(readers);
-            self.notice.set("Back to the lesson’s original run, without your changes.".to_owned());
+            self.feedback.notice.set("Back to the lesson’s original run, without your changes.".to_owned());
         }
         self.clear_scheduled_stop();
         self.pause_at(at);
@@ -299,18 +306,18 @@ impl LabState {
     pub(crate) fn show_solution(&self) {
         let Some(challenge) = self.challenge() else { return };
         let scenario = challenge.apply_solution(&self.lab().scenario);
-        self.attempt.set(ChallengeAttempt::new(Some(challenge)).showing_solution());
-        let lead = Span(2_000_000 / u64::from(self.slowdown.get_untracked().max(1)));
+        self.challenge.attempt.set(ChallengeAttempt::new(Some(challenge)).showing_solution());
+        let lead = Span(2_000_000 / u64::from(self.playback.slowdown.get_untracked().max(1)));
         self.restart_scenario_at(&scenario, challenge.solution.first().map_or(Time::ZERO, |act| act.at - lead));
-        self.notice.set("The solution plays. Start again to take over.".to_owned());
-        self.playing.set(true);
+        self.feedback.notice.set("The solution plays. Start again to take over.".to_owned());
+        self.playback.playing.set(true);
     }
 
     /// Replaces the run and its branches with a run of this scenario, and seeks to `at`.
     pub(crate) fn restart_scenario_at(&self, scenario: &Scenario, at: Time) {
         match scenario.start() {
             Ok(run) => _ = self.swap_in_run(run, at),
-            Err(problem) => self.notice.set(problem.to_string()),
+            Err(problem) => self.feedback.notice.set(problem.to_string()),
         }
     }
 
@@ -319,18 +326,18 @@ impl LabState {
         let (at, old) = (self.now(), self.scenario.scenario());
         self.restart_scenario_at(scenario, at);
         self.comparison.remember_previous_scenario(old);
-        if at > Time::ZERO && !self.playing.get_untracked() {
-            self.notice.set(REPLAYED_NOTICE.to_owned());
+        if at > Time::ZERO && !self.playback.playing.get_untracked() {
+            self.feedback.notice.set(REPLAYED_NOTICE.to_owned());
         }
         if let Some(challenge) = self.challenge() {
             let fixed_part = |scenario| challenge.apply_settings(&without_reader_actions(scenario));
             let is_lessons_run = fixed_part(scenario) == fixed_part(&self.lab().scenario);
-            let hints_shown = self.attempt.with_untracked(|attempt| attempt.hints_shown);
+            let hints_shown = self.challenge.attempt.with_untracked(|attempt| attempt.hints_shown);
             let attempt = ChallengeAttempt::new(Some(challenge)).with_hints_shown(hints_shown);
-            self.attempt.set(if is_lessons_run { attempt } else { attempt.without_goal_checks() });
+            self.challenge.attempt.set(if is_lessons_run { attempt } else { attempt.without_goal_checks() });
             if !is_lessons_run {
                 let when = "Replayed with your change. Explore freely: the challenge is off until you start again.";
-                self.notice.set(when.to_owned());
+                self.feedback.notice.set(when.to_owned());
             } else if !challenge.settings.is_empty() {
                 self.check_challenge();
             }
@@ -362,9 +369,9 @@ impl LabState {
     /// Shows a run that the reader didn't make, paused at `at`. It passes no challenge. Returns what it replaces.
     pub fn show_other_run(&self, run: Run, at: Time) -> SetAsideRun {
         self.clear_scheduled_stop();
-        self.playing.set(false);
-        let attempt = self.attempt.get_untracked();
-        self.attempt.set(attempt.clone().without_goal_checks());
+        self.playback.playing.set(false);
+        let attempt = self.challenge.attempt.get_untracked();
+        self.challenge.attempt.set(attempt.clone().without_goal_checks());
         SetAsideRun { run: self.swap_in_run(run, at), attempt }
     }
 
@@ -372,23 +379,23 @@ impl LabState {
     pub fn restore_run(&self, SetAsideRun { run, attempt }: SetAsideRun) {
         let at = run.cursor_time();
         self.show_other_run(run, at);
-        self.attempt.set(attempt);
+        self.challenge.attempt.set(attempt);
     }
 
     /// Returns the old run.
     fn swap_in_run(&self, mut run: Run, at: Time) -> Run {
         run.seek(at);
-        self.picked_sides.set(None);
-        self.zoomed_span.set(None);
-        self.why_event.set(None);
-        let is_gone = match self.selection.get_untracked() {
+        self.cut_tools.picked_sides.set(None);
+        self.focus.zoomed_span.set(None);
+        self.focus.why_event.set(None);
+        let is_gone = match self.focus.selection.get_untracked() {
             Selection::Event(_) | Selection::Message(_) => true,
             _ => self.scenario.with(|old| old.nodes.len()) != run.scenario().nodes.len(),
         };
         if is_gone {
-            self.selection.set(Selection::Nothing);
+            self.focus.selection.set(Selection::Nothing);
         }
-        self.notice.set(String::new());
+        self.feedback.notice.set(String::new());
         // Each signal redraws at once, so none may come between the new run and its snapshot.
         let old = self.replace_run(run);
         self.rebuild_snapshot();
@@ -405,22 +412,24 @@ impl LabState {
         match last {
             Some(at) => {
                 self.pause_at(at - Span(1));
-                self.notice.set("This is just before your last act. What you do now begins another run.".to_owned());
+                self.feedback
+                    .notice
+                    .set("This is just before your last act. What you do now begins another run.".to_owned());
             }
-            None => self.notice.set("You have done nothing to this run yet.".to_owned()),
+            None => self.feedback.notice.set("You have done nothing to this run yet.".to_owned()),
         }
     }
 
     /// Sets the selection and redraws.
     pub fn select(&self, picked: Selection) {
-        self.selection.set(picked);
+        self.focus.selection.set(picked);
         self.refresh();
     }
 
     /// Returns the selected server, or the selected event's server.
     pub fn selected_server(&self) -> Option<ProcessId> {
         let snapshot = self.snapshot.get_untracked();
-        let id = match self.selection.get_untracked() {
+        let id = match self.focus.selection.get_untracked() {
             Selection::Process(id) => id,
             Selection::Event(_) => snapshot.explanation.steps.first()?.event.process?,
             _ => return None,
@@ -441,33 +450,6 @@ impl LabState {
     pub(crate) fn crash_or_restart(&self, id: ProcessId) {
         let down = self.server_status(id) == Some(Status::Down);
         self.apply_action(if down { Action::Restart(id.into()) } else { Action::Crash(id.into()) });
-    }
-
-    /// Cuts a link, or heals it if it is cut.
-    pub(crate) fn toggle_link(&self, a: ProcessId, b: ProcessId) {
-        let cut = self.snapshot.with_untracked(|s| s.view.links.iter().any(|l| l.a == a && l.b == b && l.is_cut()));
-        let (from, to) = (a.into(), b.into());
-        self.apply_action(if cut {
-            Action::Heal { from, to, both_ways: true }
-        } else {
-            Action::Cut { from, to, both_ways: true }
-        });
-    }
-
-    /// Heals the links of the last cut.
-    pub(crate) fn heal_last_cut(&self) {
-        let last: Option<CutView> = self.snapshot.with_untracked(|s| s.view.cuts.last().cloned());
-        for (from, to) in last.into_iter().flat_map(|c| c.links) {
-            self.apply_action(Action::Heal { from: from.into(), to: to.into(), both_ways: false });
-        }
-    }
-
-    /// Cuts off the leader of the latest epoch.
-    pub(crate) fn isolate_leader(&self) {
-        match self.snapshot.with_untracked(|snapshot| snapshot.leader().map(|node| node.id)) {
-            Some(id) => _ = self.apply_action(Action::Isolate(id.into())),
-            None => self.notice.set("No node leads right now. Wait for the election.".to_owned()),
-        }
     }
 
     /// Whether clients send to one server at a time.
@@ -515,21 +497,21 @@ impl LabState {
         const SETTLING_TIME: Span = Span::from_millis(50);
         let is_instant = self.snapshot.with_untracked(|snapshot| snapshot.view.calendar.is_some());
         let is_done = self.apply_action(Action::Request { to: it.client.into(), op: it.op.clone() });
-        if is_done && !is_instant && !self.playing.get_untracked() {
+        if is_done && !is_instant && !self.playback.playing.get_untracked() {
             self.skip_ahead(SETTLING_TIME);
         }
     }
 
     /// Returns the selected client, or else the first. Shows a notice if there is none.
     pub(crate) fn active_client(&self) -> Option<ProcessId> {
-        let picked = self.selection.get_untracked();
+        let picked = self.focus.selection.get_untracked();
         let client = self.snapshot.with_untracked(|snapshot| {
             let clients = &snapshot.view.clients;
             let chosen = clients.iter().find(|c| picked == Selection::Process(c.id));
             chosen.or_else(|| clients.first()).map(|c| c.id)
         });
         if client.is_none() {
-            self.notice.set("This lab has no client.".to_owned());
+            self.feedback.notice.set("This lab has no client.".to_owned());
         }
         client
     }

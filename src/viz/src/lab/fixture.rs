@@ -4,8 +4,8 @@
 use std::path::Path;
 use std::sync::LazyLock;
 
-use course::Course;
-use course::{LabBlock, Page};
+use course::{Course, LabBlock, Page};
+pub(crate) use labs::testing::two_leaders_lab;
 use labs::{Control, Lab, Panel, Size};
 use model::dials;
 use model::scenario::{ClientConfig, Scheduled};
@@ -49,41 +49,6 @@ pub(crate) fn solved_challenge_lab(id: &str) -> LabState {
     let mut block = course_labs().find(|block| block.lab.id == id).unwrap().clone();
     block.lab.scenario = block.lab.solved_scenario().unwrap();
     start_lab_with_settings(&block, &[])
-}
-
-/// Returns the lab in this size, with panels and controls.
-pub(crate) fn two_leaders_lab(size: Size) -> Lab {
-    let side = |ids: &[u8]| ids.iter().map(|&id| ProcessId(id).into()).collect::<Vec<_>>();
-    let client = |(name, near): (&str, &[u8])| ClientConfig {
-        linked_servers: near.iter().copied().map(ProcessId).collect(),
-        op_interval: Some(Span::from_millis(400)),
-        ..ClientConfig::idle(name)
-    };
-    Lab {
-        id: "two-leaders".to_owned(),
-        title: "Two leaders, one cut".to_owned(),
-        number: "14-2".to_owned(),
-        caption: "The cluster after the cut. *A* still leads on its side.".to_owned(),
-        scenario: Scenario {
-            protocol: ProtocolConfig::Raft(RaftConfig::default()),
-            nodes: ["A", "B", "C", "D", "E"].map(str::to_owned).to_vec(),
-            clients: [("c1", &[0, 1][..]), ("c2", &[2, 3, 4])].map(client).to_vec(),
-            seed: 7,
-            network: sim::Network::default(),
-            script: vec![Scheduled {
-                at: ms(3_000),
-                by: Initiator::Lesson,
-                action: Action::Partition { groups: vec![side(&[0, 1, 5]), side(&[2, 3, 4, 6])] },
-            }],
-            until: ms(60_000),
-        },
-        poster: ms(3_600),
-        size,
-        panels: vec![Panel::Inspector, Panel::Timeline, Panel::Logs, Panel::Safety],
-        controls: vec![Control::Cut, Control::Crash, Control::Write],
-        slowdown: 20,
-        challenge: None,
-    }
 }
 
 /// Starts a lab with one idle client and no script, so that only the test acts on it.

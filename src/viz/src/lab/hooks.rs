@@ -3,10 +3,10 @@
 
 use labs::LessonSentence;
 use model::headline::Headline;
+use pictures::people::with_client_names;
 use sim::{EventId, Time};
 
 use super::explain::event_for_sentence;
-use super::people::with_client_names;
 use super::state::{Announce, ControlHooks, LabState};
 
 impl ControlHooks {

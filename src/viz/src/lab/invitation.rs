@@ -3,13 +3,14 @@
 use labs::LessonSentence;
 use model::view::{NodeView, Role};
 use model::words::{join_with_and, spell_number};
+use pictures::facts::is_introductory;
+use pictures::layout::SERVERS_CUT_OFF;
 use reactive_graph::prelude::*;
 use sim::{Action, ProcessId, Span, Target};
 
 use super::state::LabState;
 
-/// The invited cut separates the first two of five servers, with the first client, from the rest.
-pub(crate) const SERVERS_CUT_OFF: usize = 2;
+/// The size of the cluster that invites a cut.
 const SERVERS: usize = 5;
 
 /// The cluster runs for this long by itself, in µs of real time, so that it needs no button to pause it.
@@ -21,7 +22,7 @@ impl LabState {
     /// Whether this is a home page's cluster that the lesson leaves alone.
     pub(crate) fn has_invitation(&self) -> bool {
         let scenario = &self.lab().scenario;
-        self.snapshot.with_untracked(|snapshot| self.is_introductory(&snapshot.view))
+        self.snapshot.with_untracked(|snapshot| is_introductory(self.lab(), &snapshot.view))
             && self.allows_cuts()
             && scenario.nodes.len() == SERVERS
             && scenario.script.is_empty()
@@ -41,10 +42,10 @@ impl LabState {
 
     /// Whether the invitation is open, and nothing but the opening has played.
     pub(crate) fn is_still_opening(&self) -> bool {
-        self.invites_cut() && (!self.playing.get_untracked() || self.play_until.get().is_some())
+        self.invites_cut() && (!self.playback.playing.get_untracked() || self.playback.play_until.get().is_some())
     }
 
-    /// Makes the invited cut.
+    /// Makes the invited cut. The first client goes with the servers that are cut off.
     pub(crate) fn accept_invitation(&self) {
         let mut groups: Vec<Vec<Target>> = vec![Vec::new(); 2];
         for id in 0..SERVERS + self.lab().scenario.clients.len() {
@@ -56,7 +57,7 @@ impl LabState {
 
     /// Shows what follows from the reader's first action, since they haven't met Play yet.
     pub(super) fn play_aftermath(&self) {
-        if self.reduced_motion.get() {
+        if self.playback.reduced_motion.get() {
             // `skip_ahead` checks challenges, which would bring their code into the first chunk.
             self.clear_scheduled_stop();
             self.pause_at(self.now() + AFTERMATH);
@@ -64,7 +65,7 @@ impl LabState {
             self.play_to(None);
         }
         if let Some(sentence) = self.first_cut_sentence() {
-            self.announcement.set(sentence.text.replace('*', ""));
+            self.feedback.announcement.set(sentence.text.replace('*', ""));
         }
     }
 

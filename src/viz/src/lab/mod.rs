@@ -1,27 +1,27 @@
 //! A lab's state, playback, actions and challenges. This layer has no DOM, so its tests run natively.
 
-mod anchors;
 pub(crate) mod attempt;
+pub mod branches;
 mod challenge;
 pub(crate) mod comparison;
 pub mod comparison_targets;
+mod cuts;
 pub mod drive;
+pub mod elections;
 mod explain;
-pub(crate) mod extensions;
 mod following;
 pub(crate) mod hooks;
 pub(crate) mod invitation;
-pub(crate) mod lesson_run;
+pub mod jumps;
 pub(crate) mod minimize;
-mod people;
+pub(crate) mod questions;
 mod reconnect;
 pub(crate) mod scenario;
 pub mod sheet;
 pub(crate) mod sides;
-pub mod snapshot;
 pub mod state;
 mod suggestions;
-pub(crate) mod viewport;
+mod zoom;
 
 #[cfg(test)]
 pub(crate) mod fixture;

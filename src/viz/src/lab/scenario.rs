@@ -4,6 +4,7 @@ use core::cell::RefCell;
 
 use model::Op;
 use model::scenario::Scheduled;
+use pictures::facts::ReadOnly;
 use registry::{Run, Scenario};
 use sim::{Action, Initiator, Time};
 
@@ -14,6 +15,10 @@ impl CurrentScenario {
     /// Copies a new run's scenario.
     pub(crate) fn new(run: &Run) -> Self {
         Self(RefCell::new(run.scenario()))
+    }
+
+    pub(super) fn read_only(&self) -> ReadOnly<'_, Scenario> {
+        (&self.0).into()
     }
 
     /// Calls `look` with the scenario.

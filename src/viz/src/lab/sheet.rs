@@ -1,6 +1,7 @@
 //! The sheets of *Details and settings*, and the tabs that group them.
 
 use labs::Panel;
+use pictures::snapshot::{Selection, SnapshotRequest};
 use strum::{EnumString, IntoStaticStr, VariantArray};
 
 /// The chunk with what [`Sheet::Machines`] says of a selection, and with its key.
@@ -153,5 +154,22 @@ impl Tab {
             Self::Results => "Results",
             other => other.main_sheet().title(),
         }
+    }
+}
+
+/// The number of recent events listed beside the logs.
+pub const RECENT_EVENTS_SHOWN: usize = 6;
+
+/// Returns what a snapshot needs for all sheets on this sheet's tab.
+pub(super) fn snapshot_request(sheet: Option<Sheet>, selection: Selection) -> SnapshotRequest {
+    let tab = sheet.map(Sheet::tab);
+    let is_machines = tab == Some(Tab::Machines);
+    SnapshotRequest {
+        selection,
+        // The inspector finds a delivered message in the diagram.
+        diagram: tab == Some(Tab::Messages) || (is_machines && matches!(selection, Selection::Message(_))),
+        needs_explanation: matches!(tab, Some(Tab::Machines | Tab::Messages | Tab::Results)),
+        event_count: if is_machines { RECENT_EVENTS_SHOWN } else { 1 },
+        ..SnapshotRequest::default()
     }
 }

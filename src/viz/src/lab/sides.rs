@@ -1,11 +1,11 @@
 //! The side picker's state: which processes are on which side of a partition, and the cut's direction.
 
-use model::View;
 use model::view::NodeView;
+use pictures::snapshot::Selection;
 use reactive_graph::prelude::*;
 use sim::{Action, ProcessId, Target};
 
-use super::state::{CutDirection, LabState, Selection};
+use super::state::{CutDirection, LabState};
 
 /// Returns the picked sides, then one side with all other nodes. Drops empty sides.
 pub(crate) fn sides_with_remaining_nodes(sides: &[Vec<ProcessId>], nodes: &[NodeView]) -> Vec<Vec<ProcessId>> {
@@ -16,17 +16,10 @@ pub(crate) fn sides_with_remaining_nodes(sides: &[Vec<ProcessId>], nodes: &[Node
     all
 }
 
-/// Counts the servers that clients have links to, which excludes monitors.
-pub(crate) fn count_client_facing_servers(view: &View) -> usize {
-    let servers = view.nodes.len();
-    let is_asked = |id: ProcessId| view.links.iter().any(|l| l.a == id && l.b.index() >= servers);
-    view.nodes.iter().filter(|node| is_asked(node.id)).count()
-}
-
 impl LabState {
     /// Selects a process, or toggles its side if the side picker is open.
     pub(crate) fn on_process_clicked(&self, id: ProcessId) {
-        if self.picked_sides.with_untracked(Option::is_none) {
+        if self.cut_tools.picked_sides.with_untracked(Option::is_none) {
             self.select(Selection::Process(id));
         } else {
             self.toggle_side(id);
@@ -38,8 +31,9 @@ impl LabState {
         let on_last = |sides: &Option<Vec<Vec<ProcessId>>>| {
             sides.as_ref().and_then(|sides| sides.last()).is_some_and(|side| side.contains(&id))
         };
-        if self.picked_sides.with_untracked(on_last) {
-            self.picked_sides
+        if self.cut_tools.picked_sides.with_untracked(on_last) {
+            self.cut_tools
+                .picked_sides
                 .update(|sides| sides.iter_mut().flatten().for_each(|side| side.retain(|other| *other != id)));
         } else {
             self.put_on_side(id);
@@ -48,7 +42,7 @@ impl LabState {
 
     /// Moves a process to the side being picked.
     pub(crate) fn put_on_side(&self, id: ProcessId) {
-        self.picked_sides.update(|sides| {
+        self.cut_tools.picked_sides.update(|sides| {
             if let Some(sides) = sides {
                 for side in sides.iter_mut() {
                     side.retain(|other| *other != id);
@@ -65,7 +59,7 @@ impl LabState {
 
     /// Starts another side, unless the last one is empty.
     pub(crate) fn add_side(&self) {
-        self.picked_sides.update(|sides| {
+        self.cut_tools.picked_sides.update(|sides| {
             if let Some(sides) = sides
                 && sides.last().is_some_and(|side| !side.is_empty())
             {
@@ -77,10 +71,10 @@ impl LabState {
     /// Partitions the picked sides and closes the picker. On failure, the picker stays open.
     pub(crate) fn apply_picked_partition(&self, mut all: Vec<Vec<ProcessId>>) {
         if all.len() < 2 {
-            self.notice.set("Put at least one node on each side, then cut.".to_owned());
+            self.feedback.notice.set("Put at least one node on each side, then cut.".to_owned());
             return;
         }
-        let way = self.cut_direction.get_untracked();
+        let way = self.cut_tools.cut_direction.get_untracked();
         if way == CutDirection::Back {
             all.reverse();
         }
@@ -88,12 +82,12 @@ impl LabState {
         let action =
             if way == CutDirection::Both { Action::Partition { groups } } else { Action::PartitionOneWay { groups } };
         if self.apply_action(action) {
-            self.picked_sides.set(None);
+            self.cut_tools.picked_sides.set(None);
         }
     }
 
     /// Partitions the network into these sides.
-    pub fn partition(&self, sides: &[Vec<ProcessId>]) {
+    pub(crate) fn partition(&self, sides: &[Vec<ProcessId>]) {
         self.apply_action(Action::Partition { groups: side_targets(sides) });
     }
 }

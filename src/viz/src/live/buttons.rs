@@ -11,10 +11,10 @@ use web_sys::{Element, Event, HtmlElement, HtmlSelectElement};
 
 use crate::dom::events::closest;
 use crate::dom::page::{attribute, document, for_each_match};
+use crate::figure::handle::LabHandle;
 use crate::lab::state::LabState;
 use crate::live::frame;
 use crate::live::scheduler::{self, RenderTask};
-use crate::stage::handle::LabHandle;
 
 /// A button, with its command and its last applied state.
 struct Button {
@@ -75,7 +75,7 @@ pub(crate) fn sync_buttons(root: &HtmlElement, state: &Rc<LabState>) -> [Immedia
     let speed = ImmediateEffect::new(move || {
         let (list, state) = &*held;
         if let Some(list) = list.as_ref().and_then(|el| el.dyn_ref::<HtmlSelectElement>()) {
-            list.set_value(&state.slowdown.get().to_string());
+            list.set_value(&state.playback.slowdown.get().to_string());
         }
     });
     [standings, speed]
@@ -117,14 +117,14 @@ fn button_state(state: &LabState, button: &Button) -> ButtonState {
     let can = |on| ButtonState { is_enabled: on, is_pressed: None };
     let switch = |pressed| ButtonState { is_enabled: true, is_pressed: Some(pressed) };
     match &*button.command_name {
-        "play" => switch(state.playing.get()),
-        "cut" => switch(state.picked_sides.with(Option::is_some)),
+        "play" => switch(state.playback.playing.get()),
+        "cut" => switch(state.cut_tools.picked_sides.with(Option::is_some)),
         "open" => switch(attribute(&button.el, "data-tab").parse().is_ok_and(|sheet| state.shows_sheet(sheet))),
         "heal" => can(state.snapshot.with(|s| s.view.has_cut_link())),
         "isolate-leader" => can(state.snapshot.with(|s| !s.view.has_cut_link())),
         "first-cut" => can(state.snapshot.with(|_| state.invites_cut())),
         "write" | "read" => can(state.snapshot.with(|s| !s.view.clients.is_empty())),
-        "hint" => can(state.attempt.with(|t| t.has_hints_left(state.challenge()) && t.solution.is_none())),
+        "hint" => can(state.challenge.attempt.with(|t| t.has_hints_left(state.challenge()) && t.solution.is_none())),
         _ => can(true),
     }
 }

@@ -5,19 +5,20 @@
 
 use core::cell::{Cell, RefCell};
 
+use pictures::illustration;
+use pictures::snapshot::Selection;
+use pictures::stroke::Stroke;
 use reactive_graph::effect::ImmediateEffect;
 use reactive_graph::prelude::*;
 use wasm_bindgen::JsValue;
 
 use crate::dom::events::Listener;
 use crate::dom::page::document;
+use crate::figure::command::{Command, CoreCommand, DetailsCommand, ToolCommand};
+use crate::figure::handle::LabHandle;
+use crate::figure::parts::Part;
 use crate::lab::sheet::{INSPECTOR_CHUNK, Sheet, Tab};
-use crate::lab::state::{ControlHooks, LabState, Selection};
-use crate::stage::command::{Command, CoreCommand, DetailsCommand, ToolCommand};
-use crate::stage::handle::LabHandle;
-use crate::stage::illustration;
-use crate::stage::parts::Part;
-use crate::stage::stroke::Stroke;
+use crate::lab::state::{ControlHooks, LabState};
 
 /// The chunk with keys, tools, narration, challenges and links. It is fetched once the first lab is mounted.
 pub struct ControlsChunk {
@@ -95,7 +96,7 @@ pub(crate) fn attach_controls(handle: &LabHandle) -> Option<Subscriptions> {
 /// Returns the names of the chunks that a command needs, separated by spaces, unless it can run now.
 pub(crate) fn missing_chunks(state: &LabState, command: &Command) -> Option<String> {
     let to_show = |sheet: Sheet| {
-        let inspects = sheet.tab() == Tab::Machines && state.selection.get_untracked() != Selection::Nothing;
+        let inspects = sheet.tab() == Tab::Machines && state.focus.selection.get_untracked() != Selection::Nothing;
         let mut needed = vec!["details", sheet.tab().main_sheet().chunk_name(), sheet.chunk_name()];
         needed.extend(inspects.then_some(INSPECTOR_CHUNK));
         needed
@@ -103,7 +104,7 @@ pub(crate) fn missing_chunks(state: &LabState, command: &Command) -> Option<Stri
     let needed = match command {
         // The run would pass unseen behind the poster.
         Command::Core(CoreCommand::TogglePlay | CoreCommand::PlayToAnswer { .. })
-            if illustration::is_loading(state) =>
+            if illustration::is_loading(&state.facts()) =>
         {
             Vec::new()
         }
@@ -112,7 +113,7 @@ pub(crate) fn missing_chunks(state: &LabState, command: &Command) -> Option<Stri
         Command::OpenMenu(..) => vec!["menus"],
         Command::Details(DetailsCommand::ShowSheet(sheet) | DetailsCommand::ToggleSheet(sheet)) => to_show(*sheet),
         Command::Attack(_) => to_show(Sheet::Attack),
-        Command::Details(DetailsCommand::Toggle) => to_show(state.default_sheet.get()),
+        Command::Details(DetailsCommand::Toggle) => to_show(state.details.default_sheet.get()),
         Command::Details(_) => vec!["details"],
     };
     (!needed.iter().all(|name| is_loaded(name)) || attached_controls(state).is_none()).then(|| needed.join(" "))
@@ -144,7 +145,7 @@ pub(crate) fn defer_command(state: &LabState, command: Command, chunks: &str) {
         _ => true,
     });
     pending.push(command);
-    state.notice.set("One moment: this part of the lab is on its way.".to_owned());
+    state.feedback.notice.set("One moment: this part of the lab is on its way.".to_owned());
     fetch(chunks);
 }
 

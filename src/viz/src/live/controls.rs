@@ -1,5 +1,7 @@
 //! The chunk `controls`: features that a lab can start without. It is fetched once the first lab is mounted.
 
+use pictures::snapshot::Selection;
+use pictures::{key, stakes};
 use reactive_graph::prelude::*;
 use sim::Time;
 use wasm_bindgen::JsCast;
@@ -8,26 +10,24 @@ use web_sys::{Event, HtmlElement};
 use crate::dom::events::closest;
 use crate::dom::page::{find_in_page, for_each_match, now_ms, set_boolean_attribute};
 use crate::dom::sight;
-use crate::lab::state::{ControlHooks, LabState, Selection};
+use crate::figure::command::{Command, DetailsCommand};
+use crate::figure::handle::LabHandle;
+use crate::figure::parts::Part;
+use crate::figure::{timeline, transport};
+use crate::lab::state::{ControlHooks, LabState};
 use crate::live::chunks::{self, ControlsChunk, DRAWING_PARTS, SCENE_PARTS, Subscriptions};
 use crate::live::input::{lasso, moves};
 use crate::live::parts::keep_parts_drawn;
 use crate::live::{buttons, input, menus, motion, prose, tools};
 use crate::panels::{challenge, menu, share_link, sides, text_view, why};
-use crate::stage::command::{Command, DetailsCommand};
-use crate::stage::handle::LabHandle;
-use crate::stage::key;
-use crate::stage::parts::Part;
-use crate::stage::timeline::line;
-use crate::stage::{stakes, transport};
 
 const PARTS: &[Part] = &[
     ("trial", challenge::render_progress_line),
     ("sides", sides::render_side_picker),
     ("chosen", menu::render_short_menu),
-    ("stakes", stakes::render_business_impact),
-    ("key", key::render_legend),
-    ("acts", line::draw_actions_layer),
+    ("stakes", |state| stakes::render_business_impact(&state.facts())),
+    ("key", |state| key::render_legend(&state.facts())),
+    ("acts", timeline::draw_actions_layer),
     ("why-short", why::render_short_answer),
     ("words", text_view::render_state_description),
     ("log", text_view::render_event_log),
@@ -38,7 +38,7 @@ static CHUNK: ControlsChunk = ControlsChunk {
     warm_up: precompile_step,
     run: tools::run_command,
     on_frame,
-    hooks: ControlHooks::with_announcer(LabState::announce_new_events),
+    hooks: ControlHooks::with_announcer(text_view::announce_new_events),
     close_lasso: lasso::pick_enclosed_processes,
     share_link: share_link::current_moment_url,
     run_changes: share_link::changed_run_link,
@@ -59,7 +59,7 @@ fn precompile_step(state: &LabState, nth: usize) -> bool {
         |state| drop(state.with_run(|run| run.notable_events(Time::ZERO, run.cursor_time().min(Time(500_000))))),
         |state| drop(crate::lab::hooks::headline(state, state.with_run(|run| run.cursor_time()))),
         |state| drop(state.full_snapshot()),
-        |state| drop(state.encoded_challenge.as_ref().map(labs::EncodedChallenge::decode)),
+        |state| drop(state.challenge.encoded.as_ref().map(labs::EncodedChallenge::decode)),
         |state| drop(transport::render_status_line(state)),
         |state| drop(state.with_run(|run| run.scenario())),
     ];
@@ -83,7 +83,7 @@ fn attach(handle: &LabHandle) -> Subscriptions {
     all.effects.extend(keep_parts_drawn(figure, state, SCENE_PARTS.get()));
     motion::redraw_with_illustration(state);
     // The challenge was encoded when the page was built, so one that can't be decoded counts as none.
-    state.start_challenge(state.encoded_challenge.as_ref().and_then(|sealed| sealed.decode().unwrap_or_default()));
+    state.start_challenge(state.challenge.encoded.as_ref().and_then(|sealed| sealed.decode().unwrap_or_default()));
     share_link::open_linked_run(handle);
     state.follow_passed_questions(now_ms());
     let (prose, heard) = prose::sync_text_controls(handle);
@@ -113,7 +113,7 @@ fn attach(handle: &LabHandle) -> Subscriptions {
 fn show_result_of_control(handle: &LabHandle, event: &Event) {
     const BUTTONS: &str = ".row button, .chosen button:not([data-do=dismiss]), .is-play, [data-do=reset], [data-do=network], [data-do=cut-sides]";
     let has_acted = closest(event, if event.type_() == "click" { BUTTONS } else { ".row" }).is_some();
-    if has_acted && !menu::is_open(&handle.state) && handle.state.open_sheet.get_untracked().is_none() {
+    if has_acted && !menu::is_open(&handle.state) && handle.state.details.open_sheet.get_untracked().is_none() {
         sight::show_result(&handle.figure);
     }
 }

@@ -3,6 +3,9 @@
 use core::cell::RefCell;
 
 use gloo_timers::callback::Timeout;
+use pictures::fit::fit_viewport;
+use pictures::stage::{narrow_viewport, wide_viewport};
+use pictures::viewport::{ChartWidth, Viewport};
 use reactive_graph::prelude::*;
 use wasm_bindgen::JsCast;
 use wasm_bindgen::closure::Closure;
@@ -10,13 +13,10 @@ use web_sys::{Element, HtmlElement, ResizeObserver};
 
 use crate::dom::events::{Listener, with_current_figure};
 use crate::dom::page::{document, matches_media, window};
+use crate::figure::handle::LabHandle;
 use crate::lab::state::LabState;
-use crate::lab::viewport::{ChartWidth, Viewport};
 use crate::live::frame;
 use crate::live::playhead::ElementCache;
-use crate::stage::fit::fit_viewport;
-use crate::stage::handle::LabHandle;
-use crate::stage::picture::{narrow_viewport, wide_viewport};
 
 /// The debounce delay for window resizes.
 const RESIZE_DEBOUNCE_MS: u32 = 100;
@@ -24,7 +24,7 @@ const RESIZE_DEBOUNCE_MS: u32 = 100;
 /// Listens for changes in the window's size and the tab's visibility.
 pub(super) fn listen_to_window(handle: &LabHandle) -> [Listener; 2] {
     // A phone may have been rotated while the lab was opening.
-    if handle.state.chart_width.get_untracked() != measure_chart_width() {
+    if handle.state.sizes.chart_width.get_untracked() != measure_chart_width() {
         fit_to_window(&handle.figure, &handle.state);
     }
     // Debounce, so that resizing the window redraws only once.
@@ -44,23 +44,27 @@ pub(super) fn listen_to_window(handle: &LabHandle) -> [Listener; 2] {
 /// Draws the lab in the layout that the window has room for.
 pub(super) fn fit_to_window(figure: &HtmlElement, state: &LabState) {
     let frame = measure_viewport(figure, state);
-    if state.viewport.get_untracked() != frame {
-        state.viewport.set(frame);
+    if state.sizes.viewport.get_untracked() != frame {
+        state.sizes.viewport.set(frame);
     }
-    if state.chart_width.get_untracked() != measure_chart_width() {
-        state.chart_width.set(measure_chart_width());
+    if state.sizes.chart_width.get_untracked() != measure_chart_width() {
+        state.sizes.chart_width.set(measure_chart_width());
     }
     let line = figure.query_selector("[data-timeline=line]").ok().flatten();
     // Use the unscaled width, because a full-screen lab is scaled as a whole.
     let px = line.map_or(0.0, |line| line.client_width() as f32);
-    if px > 0.0 && (px - state.timeline_px.get_untracked()).abs() > 1.0 {
-        state.timeline_px.set(px);
+    if px > 0.0 && (px - state.sizes.timeline_px.get_untracked()).abs() > 1.0 {
+        state.sizes.timeline_px.set(px);
         ElementCache::invalidate(state, "playhead");
     }
 }
 
 fn measure_viewport(figure: &HtmlElement, state: &LabState) -> Viewport {
-    let frame = if matches_media("(max-width: 40rem)") { narrow_viewport(state) } else { wide_viewport(state) };
+    let frame = if matches_media("(max-width: 40rem)") {
+        narrow_viewport(&state.facts())
+    } else {
+        wide_viewport(&state.facts())
+    };
     let Some(room) = find_stage_container(figure) else { return frame };
     let (width, height) = (room.client_width() as f32, room.client_height() as f32);
     if width < 1.0 || height < 1.0 || (frame == Viewport::HERO && matches_media("(min-width: 75rem)")) {

@@ -12,12 +12,12 @@ use web_sys::HtmlElement;
 
 use crate::dom::events::with_current_figure;
 use crate::dom::page::{is_tab_hidden, now_ms, window};
+use crate::figure::handle::LabHandle;
+use crate::figure::transport;
 use crate::lab::state::LabState;
 use crate::live::chunks::{self, Subscriptions};
 use crate::live::motion::AnimatedElements;
 use crate::live::scheduler;
-use crate::stage::handle::LabHandle;
-use crate::stage::transport;
 
 /// The longest step per frame, in real ms, so that a lab doesn't jump when its tab is shown again.
 const STEP_MAX_MS: f64 = 100.0;
@@ -132,28 +132,28 @@ impl AnimatedLab {
         let (before, from) = (state.snapshot.get_untracked(), seat.last_frame_time);
         seat.animated_elements.find_playhead_if_stale(figure);
         let awake = seat.visible.get() && !hidden;
-        if awake && state.playing.get_untracked() {
+        if awake && state.playback.playing.get_untracked() {
             seat.advance_playback(state, step_ms);
         }
         state.pause_if_stop_reached();
         state.mark_passed_questions(from, state.now());
         let now = state.now();
         seat.last_frame_time = now;
-        seat.animated_elements.update_positions(now, state.reduced_motion.get());
+        seat.animated_elements.update_positions(now, state.playback.reduced_motion.get());
         let waiting = awake && scheduler::run_next_render_task(state, begun);
         if let Some(details) = chunks::DETAILS.get() {
             (details.on_frame)(&self.handle);
         }
         let more = chunks::attached_controls(state).is_some_and(|controls| (controls.on_frame)(&self.handle, awake));
         let changed = !Arc::ptr_eq(&before, &state.snapshot.get_untracked());
-        changed || waiting || more || (awake && state.playing.get_untracked())
+        changed || waiting || more || (awake && state.playback.playing.get_untracked())
     }
 }
 
 impl Playback {
     fn advance_playback(&mut self, state: &LabState, step_ms: f64) {
         let slowed = transport::effective_slowdown(state);
-        if state.reduced_motion.get() {
+        if state.playback.reduced_motion.get() {
             // Event by event: one in 400 ms at the slowest speed.
             self.owed_us += step_ms * 1_000.0;
             let each = (4_000.0 * slowed).max(60_000.0);
@@ -162,14 +162,15 @@ impl Playback {
                 // Where events are dense, take several at once to keep up the lesson's speed.
                 let due = state.now() + Span((each / slowed) as u64);
                 state.seek_to_next_event();
-                if state.playing.get_untracked()
-                    && (state.slowdown.get_untracked() == state.lab().slowdown || state.play_until.get().is_some())
+                if state.playback.playing.get_untracked()
+                    && (state.playback.slowdown.get_untracked() == state.lab().slowdown
+                        || state.playback.play_until.get().is_some())
                     && state.now() < due
                 {
                     state.advance(due.since(state.now()));
                 }
                 if state.with_run(|run| run.cursor_time() >= run.end_time()) {
-                    state.playing.set(false);
+                    state.playback.playing.set(false);
                 }
             }
             return;
@@ -202,7 +203,7 @@ impl Playback {
         };
         let hastens = slowed > 1.0
             && self.quiet_stretch.1 > QUIET_MS
-            && state.slowdown.get_untracked() == state.lab().slowdown
+            && state.playback.slowdown.get_untracked() == state.lab().slowdown
             && !soon();
         if hastens { IDLE_SPEEDUP } else { 1.0 }
     }

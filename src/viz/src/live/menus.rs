@@ -2,17 +2,17 @@
 
 use core::cell::Cell;
 
+use pictures::canvas::Rect;
+use pictures::snapshot::Selection;
 use reactive_graph::prelude::*;
 use wasm_bindgen::JsCast;
 use web_sys::{Element, Event, HtmlElement};
 
-use crate::canvas::Rect;
 use crate::dom::events::{Listener, closest};
 use crate::dom::page::{document, find_all, find_in_page, window};
-use crate::lab::state::Selection;
+use crate::figure::handle::LabHandle;
 use crate::panels::menu::placement::{GAP, place_menu};
 use crate::panels::menu::{self, MenuState};
-use crate::stage::handle::LabHandle;
 
 /// Matches what a menu covers only if it has to.
 const KEEP_CLEAR: &str = ".stage :is([data-process], .stakes, .scene-figures), .stage-key, .now, .play, .hero-act, .says-note, .says-chosen, .plate-head";
@@ -47,7 +47,7 @@ fn close_if_elsewhere(handle: &LabHandle, event: &Event) {
 /// Moves the short menu along with its target, and closes a menu whose target is gone.
 pub(super) fn follow_target(handle: &LabHandle) {
     let state = &handle.state;
-    let selection = state.selection.get_untracked();
+    let selection = state.focus.selection.get_untracked();
     let full_target = state.extensions.get_or_default::<MenuState>().target.get_untracked();
     if matches!(full_target, Some(Selection::Process(_))) && selection == Selection::Nothing {
         menu::close(handle);
@@ -76,7 +76,7 @@ pub fn position_full_menu(handle: &LabHandle, full: &Element, target: Selection,
         .filter(|_| matches!(target, Selection::Process(_)))
         .or_else(|| at.map(|(x, y)| (x as f32, y as f32)).or(centre).map(|(x, y)| Rect::new(x, y, 0.0, 0.0)));
     let lab = area_of(&handle.figure);
-    if !handle.state.viewport.get_untracked().is_narrow() {
+    if !handle.state.sizes.viewport.get_untracked().is_narrow() {
         position_beside(
             handle,
             full,

@@ -14,6 +14,7 @@ pub mod opening;
 pub mod parts;
 mod playhead;
 mod prose;
+mod questions;
 pub mod scheduler;
 pub mod sheet_playheads;
 mod tools;

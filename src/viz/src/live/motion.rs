@@ -5,24 +5,24 @@ use core::cell::RefCell;
 use std::rc::Rc;
 
 use model::view::NodeView;
+use pictures::canvas::Point;
+use pictures::canvas::fingerprint::hash_text;
+use pictures::node::{
+    elapsed_tick_count, heartbeat_tick_paths, timer_arc_path, timer_dash_array, timer_fraction_left, timer_start_path,
+};
+use pictures::stage::{DrawnItems, LAYERS, LOGS_LAYER, NODES_LAYER, Picture, STREAMS_LAYER};
+use pictures::viewport::Viewport;
+use pictures::{illustration, message, stream, words};
 use reactive_graph::effect::ImmediateEffect;
 use reactive_graph::prelude::*;
 use send_wrapper::SendWrapper;
 use sim::{MsgId, Time};
 use web_sys::{Element, HtmlElement, SvgTransform};
 
-use crate::canvas::Point;
-use crate::canvas::fingerprint::hash_text;
 use crate::dom::patch::{KeyedList, PatchedElement, append_html, patch};
 use crate::lab::state::LabState;
-use crate::lab::viewport::Viewport;
 use crate::live::playhead::{Playhead, first_svg_transform};
 use crate::live::scheduler::{self, RenderTask};
-use crate::stage::node::{
-    elapsed_tick_count, heartbeat_tick_paths, timer_arc_path, timer_dash_array, timer_fraction_left, timer_start_path,
-};
-use crate::stage::picture::{DrawnItems, LAYERS, LOGS_LAYER, NODES_LAYER, Picture, STREAMS_LAYER};
-use crate::stage::{illustration, message, stream, words};
 
 /// The maximum number of message elements kept for reuse.
 const SPARE_MESSAGES_MAX: usize = 256;
@@ -57,10 +57,10 @@ struct OpeningItems(RefCell<Option<(Viewport, DrawnItems)>>);
 
 /// Draws a lab's first picture ahead of [`keep_stage_drawn`], which reuses its items.
 pub(super) fn prepare_stage(state: &LabState, picture: &Picture) -> maud::Markup {
-    let drawn = DrawnItems::of(picture, &DrawnItems::default(), &mut state.anchor_memory("stage").borrow_mut());
+    let drawn = DrawnItems::of(picture, &DrawnItems::default(), &mut state.facts().anchor_memory("stage").borrow_mut());
     let markup = picture.draw_svg_of(&drawn, "");
     if !state.lesson_text.stake.has_scene() {
-        state.extensions.get_or_default::<OpeningItems>().0.replace(Some((picture.scene.viewport, drawn)));
+        state.extensions.get_or_default::<OpeningItems>().0.replace(Some((picture.layout.viewport, drawn)));
     }
     markup
 }
@@ -71,19 +71,19 @@ pub(crate) fn keep_stage_drawn(figure: &HtmlElement, state: &Rc<LabState>, wake:
     let held = SendWrapper::new((place, Rc::clone(state)));
     let drawn = ImmediateEffect::new(move || {
         let (place, state) = &*held;
-        let frame = state.viewport.get();
-        if illustration::is_loading(state) {
+        let frame = state.sizes.viewport.get();
+        if illustration::is_loading(&state.facts()) {
             return;
         }
         let stage = cached_stage_elements(state);
         let mut stage = stage.borrow_mut();
-        let picture = Picture::of(state, frame, stage.as_ref().map(|stage| &stage.picture));
+        let picture = Picture::of(&state.facts(), frame, stage.as_ref().map(|stage| &stage.picture));
         match stage.as_mut() {
             Some(there) if there.has_same_layout(&picture) => there.patch_to_picture(state, picture),
             _ => *stage = StageElements::adopt_markup(state, place, picture),
         }
         // The effect below may have run first, with the previous picture.
-        if let Some(stage) = stage.as_mut().filter(|_| !state.is_playback_update.get()) {
+        if let Some(stage) = stage.as_mut().filter(|_| !state.playback.is_playback_update.get()) {
             stage.update_aria_labels();
         }
         wake();
@@ -105,13 +105,13 @@ pub(crate) fn keep_stage_drawn(figure: &HtmlElement, state: &Rc<LabState>, wake:
 /// Replaces a lab's poster with its scene, once the scene's chunk has loaded.
 pub(crate) fn redraw_with_illustration(state: &LabState) {
     if state.lesson_text.stake.has_scene() {
-        state.viewport.set(state.viewport.get_untracked());
+        state.sizes.viewport.set(state.sizes.viewport.get_untracked());
     }
 }
 
 /// Redraws the stage with fresh positions, after a process was moved.
 pub fn redraw_with_new_positions(state: &LabState) {
-    let picture = Picture::of(state, state.viewport.get_untracked(), None);
+    let picture = Picture::of(&state.facts(), state.sizes.viewport.get_untracked(), None);
     if let Some(stage) = cached_stage_elements(state).borrow_mut().as_mut() {
         stage.patch_to_picture(state, picture);
     }
@@ -131,13 +131,14 @@ impl StageElements {
     fn adopt_markup(state: &LabState, place: &Element, picture: Picture) -> Option<Self> {
         // A poster has a drawing for each width. Keep the visible one: it nearly matches, which saves a layout.
         if let Some(other) =
-            find_inside(place, if picture.scene.viewport.is_narrow() { ".only-wide" } else { ".only-narrow" })
+            find_inside(place, if picture.layout.viewport.is_narrow() { ".only-wide" } else { ".only-narrow" })
         {
             other.remove();
         }
         let opening = state.extensions.get_or_default::<OpeningItems>().0.take();
-        let last = opening.filter(|(viewport, _)| *viewport == picture.scene.viewport).map(|(_, items)| items);
-        let drawn = DrawnItems::of(&picture, &last.unwrap_or_default(), &mut state.anchor_memory("stage").borrow_mut());
+        let last = opening.filter(|(viewport, _)| *viewport == picture.layout.viewport).map(|(_, items)| items);
+        let drawn =
+            DrawnItems::of(&picture, &last.unwrap_or_default(), &mut state.facts().anchor_memory("stage").borrow_mut());
         patch(place, picture.draw_svg_of(&drawn, "is-live").into_string());
         let svg = place.first_element_child()?;
         let mut rows = Vec::new();
@@ -146,7 +147,7 @@ impl StageElements {
             rows.push(KeyedList::adopt(row, &drawn.item_keys(depth)));
         }
         let place = find_inside(&svg, ".msgs")?;
-        let crowd = picture.scene.is_crowd().then(|| PatchedElement::new(place.clone()));
+        let crowd = picture.layout.is_crowd().then(|| PatchedElement::new(place.clone()));
         if crowd.is_none() {
             place.set_inner_html("");
         }
@@ -171,14 +172,14 @@ impl StageElements {
     }
 
     fn has_same_layout(&self, picture: &Picture) -> bool {
-        let (old, new) = (&self.picture.scene, &picture.scene);
+        let (old, new) = (&self.picture.layout, &picture.layout);
         old.viewport == new.viewport && old.is_crowd() == new.is_crowd()
     }
 
     fn patch_to_picture(&mut self, state: &LabState, picture: Picture) {
         let old = core::mem::replace(&mut self.picture, picture);
         let new = &self.picture;
-        let drawn = DrawnItems::of(new, &self.drawn, &mut state.anchor_memory("stage").borrow_mut());
+        let drawn = DrawnItems::of(new, &self.drawn, &mut state.facts().anchor_memory("stage").borrow_mut());
         for (depth, row) in self.layers.iter_mut().enumerate() {
             row.update(&drawn.item_keys(depth), &|nth| drawn.layers[depth][nth].markup.0.clone());
         }
@@ -219,7 +220,7 @@ impl StageElements {
                 None => self.timers.push(TimerElements::of(el, looks, last_and_commit_index(node))),
             }
         }
-        let rows = (0..view.nodes.len()).filter(|_| picture.scene.rows.is_some() && view.clients.is_empty());
+        let rows = (0..view.nodes.len()).filter(|_| picture.layout.rows.is_some() && view.clients.is_empty());
         self.timer_bars = rows.map(|i| find_inside(self.layers[LOGS_LAYER].item_at(i)?.1, ".timer-bar")).collect();
         if self.message_batch.is_none() {
             self.messages.update(picture);
@@ -228,14 +229,15 @@ impl StageElements {
 
     /// Moves the animated elements to their positions at `now`.
     fn update_positions(&mut self, now: Time, still: bool) {
-        let (scene, view) = (&self.picture.scene, &self.picture.snapshot.view);
+        let (layout, view) = (&self.picture.layout, &self.picture.snapshot.view);
         for (mark, m) in self.messages.in_use.iter().zip(self.picture.visible_messages()) {
-            let at = scene.message_position(m, now, still);
+            let at = layout.message_position(m, now, still);
             let _ = mark.transform.set_translate(at.x, at.y);
         }
         if let Some(crowd) = &mut self.message_batch {
             crowd.patch_content(
-                message::draw_batched_messages(&view.messages, scene, self.picture.selection, now, still).into_string(),
+                message::draw_batched_messages(&view.messages, layout, self.picture.selection, now, still)
+                    .into_string(),
             );
         }
         if !view.message_streams.is_empty() && !still && self.streams.at != now {
@@ -245,7 +247,7 @@ impl StageElements {
                 .set_attribute("stroke-dashoffset", &format!("-{}", self.streams.steps));
         }
         for (hand, node) in self.timers.iter_mut().zip(&view.nodes) {
-            hand.update_positions(node, now, scene.timer_radius());
+            hand.update_positions(node, now, layout.timer_radius());
         }
         for (bar, node) in self.timer_bars.iter().zip(&view.nodes) {
             if let (Some(bar), Some(timer)) = (bar, node.election_timer) {
@@ -360,7 +362,7 @@ impl MessageElements {
         let mut wanted: Vec<u64> = Vec::new();
         let mut ended = Vec::new();
         for m in picture.visible_messages() {
-            let looks = message::fingerprint_of(m, &picture.scene, picture.is_message_selected(m));
+            let looks = message::fingerprint_of(m, &picture.layout, picture.is_message_selected(m));
             // Both are in the order of sending.
             while let Some(gone) = old.next_if(|mark| mark.id < m.id) {
                 ended.push(gone);
@@ -405,7 +407,7 @@ impl MessageElements {
                 *slot = Some(mark);
             } else {
                 html.push_str(
-                    &message::draw_message(m, &picture.scene, Point::default(), picture.is_message_selected(m))
+                    &message::draw_message(m, &picture.layout, Point::default(), picture.is_message_selected(m))
                         .into_string(),
                 );
             }
@@ -443,9 +445,9 @@ const HIT_RADIUS: f32 = 7.0;
 pub(crate) fn crowd_message_at(state: &LabState, at: Point) -> Option<MsgId> {
     let stage = cached_stage_elements(state);
     let stage = stage.borrow();
-    let Picture { scene, snapshot, .. } = &stage.as_ref()?.picture;
-    let (now, still) = (state.now(), state.reduced_motion.get());
-    let all = snapshot.view.messages.iter().map(|m| (m.id, scene.message_position(m, now, still).distance(at)));
+    let Picture { layout, snapshot, .. } = &stage.as_ref()?.picture;
+    let (now, still) = (state.now(), state.playback.reduced_motion.get());
+    let all = snapshot.view.messages.iter().map(|m| (m.id, layout.message_position(m, now, still).distance(at)));
     all.filter(|(_, away)| *away < HIT_RADIUS).min_by(|a, b| a.1.total_cmp(&b.1)).map(|(id, _)| id)
 }
 

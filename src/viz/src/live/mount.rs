@@ -14,12 +14,12 @@ use web_sys::{HtmlElement, IntersectionObserver, IntersectionObserverEntry};
 
 use crate::dom::events::{Listener, with_current_figure};
 use crate::dom::page::find_lab_references;
+use crate::figure::handle::LabHandle;
+use crate::figure::parts::STATUS_PARTS;
 use crate::lab::state::LabState;
 use crate::live::fitting::{StageSizeObserver, listen_to_window};
 use crate::live::parts::keep_parts_drawn;
 use crate::live::{buttons, chunks, frame, input, opening};
-use crate::stage::handle::LabHandle;
-use crate::stage::parts::STATUS_PARTS;
 
 /// A live lab with its effects, listeners and observers. Dropping it stops them.
 struct MountedLab {
@@ -110,8 +110,8 @@ fn mount(figure: &HtmlElement) -> Result<MountedLab, JsValue> {
     let beside = find_lab_references(&handle.state.lab().id).into_iter().filter(|place| !figure.contains(Some(place)));
     let beside: Vec<_> = beside.collect();
     listeners.extend(beside.iter().map(|place| input::listen_to_buttons(place, &handle)));
-    state.register_questions(&beside);
-    if state.lab().size == Size::Hero && !state.reduced_motion.get() {
+    state.register_questions(super::questions::find_questions(&beside));
+    if state.lab().size == Size::Hero && !state.playback.reduced_motion.get() {
         state.play_opening();
     }
     listeners.extend(listen_to_window(&handle));

@@ -8,6 +8,7 @@ use core::pin::Pin;
 use core::task::{Context, Poll, Waker};
 use std::rc::Rc;
 
+use pictures::stage::{LAYERS, Picture};
 use reactive_graph::effect::ImmediateEffect;
 use reactive_graph::prelude::*;
 use sim::Time;
@@ -18,12 +19,11 @@ use web_sys::HtmlElement;
 use crate::dom::events::with_current_figure;
 use crate::dom::markup::MarkupTree;
 use crate::dom::page::{decode_base64url, matches_media};
+use crate::figure::parts::{STATUS_PARTS, TIMELINE_PARTS};
 use crate::lab::state::LabState;
 use crate::live::fitting::fit_to_window;
 use crate::live::parts::keep_parts_drawn;
 use crate::live::{frame, motion};
-use crate::stage::parts::{STATUS_PARTS, TIMELINE_PARTS};
-use crate::stage::picture::{LAYERS, Picture};
 
 /// The number of steps in which a run is simulated up to its poster's time.
 const OPENING_SEEK_STEPS: u64 = 64;
@@ -97,8 +97,8 @@ async fn open_in_steps(figure: HtmlElement) -> OpenLabResult {
     let mut state = LabState::new(lab, run);
     yield_now().await;
     state.make_live();
-    state.encoded_challenge = Some(sealed);
-    state.reduced_motion.set(matches_media("(prefers-reduced-motion: reduce)"));
+    state.challenge.encoded = Some(sealed);
+    state.playback.reduced_motion.set(matches_media("(prefers-reduced-motion: reduce)"));
     if let Some(lesson_text) = figure.get_attribute("data-telling") {
         state.set_lesson_text(
             labs::decode_lesson_text(&decode_base64url(&lesson_text)?).map_err(|problem| problem.to_string())?,
@@ -109,11 +109,11 @@ async fn open_in_steps(figure: HtmlElement) -> OpenLabResult {
     fit_to_window(&figure, &state);
     state.refresh();
     yield_now().await;
-    let picture = Picture::of(&state, state.viewport.get_untracked(), None);
+    let picture = Picture::of(&state.facts(), state.sizes.viewport.get_untracked(), None);
     for layer in &LAYERS {
         yield_now().await;
         if !(layer.keyed_items)(&picture).is_empty() {
-            drop((layer.draw)(&picture, 0, &mut picture.scene.viewport.canvas()));
+            drop((layer.draw)(&picture, 0, &mut picture.layout.viewport.canvas()));
         }
     }
     yield_now().await;

@@ -3,6 +3,7 @@
 use core::cell::RefCell;
 use std::rc::Rc;
 
+use pictures::key::expect_entries;
 use reactive_graph::effect::ImmediateEffect;
 use send_wrapper::SendWrapper;
 use web_sys::{Element, HtmlElement};
@@ -10,12 +11,11 @@ use web_sys::{Element, HtmlElement};
 use crate::dom::markup::MarkupTree;
 use crate::dom::page::{document, find, focus_without_scrolling};
 use crate::dom::patch::patch_from;
+use crate::figure::parts::Part;
 use crate::lab::state::LabState;
 use crate::live::frame;
 use crate::live::playhead::ElementCache;
 use crate::live::scheduler::{self, RenderTask};
-use crate::stage::key::expect_entries;
-use crate::stage::parts::Part;
 
 /// Calls [`keep_part_drawn`] for each of these parts that `root` has a place for.
 pub(crate) fn keep_parts_drawn(
@@ -31,7 +31,7 @@ pub(crate) fn keep_parts_drawn(
 /// allows during playback. An immediate effect needs no async executor, which the first chunk lacks.
 pub fn keep_part_drawn(place: Element, state: &Rc<LabState>, (name, draw): Part) -> ImmediateEffect {
     if let Some(list) = place.get_attribute("data-expected") {
-        expect_entries(state, &list);
+        expect_entries(&state.facts(), &list);
     }
     // The sentence can quote the figures above it, so they share one turn and always show the same moment.
     let task: Rc<RenderTask> =

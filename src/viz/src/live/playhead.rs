@@ -2,14 +2,14 @@
 
 use core::cell::Cell;
 
+use pictures::timeline::RULER_Y;
+use pictures::timeline::line::playhead_flag_offset;
+use pictures::viewport::TimelineScale;
 use sim::Time;
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement, Node, SvgGraphicsElement, SvgTransform};
 
 use crate::lab::state::LabState;
-use crate::lab::viewport::TimelineScale;
-use crate::stage::timeline::RULER_Y;
-use crate::stage::timeline::line::playhead_flag_offset;
 
 /// The playhead's elements. They are valid until it is redrawn.
 pub(crate) struct Playhead {
@@ -48,7 +48,7 @@ impl Playhead {
         }
         let find = |selector: &str| figure.query_selector(selector).ok().flatten();
         *known = Some(Self {
-            scale: state.timeline_scale.get(),
+            scale: state.sizes.timeline_scale.get(),
             head_element: find("[data-now]"),
             future_overlay: find("[data-veil]"),
             handle: find("[data-now] .cursor-tag").and_then(|el| first_svg_transform(&el)),

@@ -17,10 +17,10 @@ use web_sys::{Element, Event, HtmlElement, HtmlInputElement};
 
 use crate::dom::events::{Listener, closest};
 use crate::dom::page::{attribute, find_lab_references, for_each_match, now_ms, set_boolean_attribute};
+use crate::figure::handle::LabHandle;
 use crate::lab::state::LabState;
 use crate::live::scheduler::{self, RenderTask};
 use crate::live::{frame, input};
-use crate::stage::handle::LabHandle;
 
 /// Keeps the controls in sync with the run, and listens to sliders. `mount` listens to the buttons.
 pub(crate) fn sync_text_controls(handle: &LabHandle) -> (Vec<ImmediateEffect>, Vec<Listener>) {
@@ -74,7 +74,7 @@ fn sync_setting_controls(handle: &LabHandle, places: Vec<HtmlElement>) -> Immedi
             return;
         }
         state.track_reader_input();
-        if !state.is_playback_update.get() {
+        if !state.playback.is_playback_update.get() {
             state.snapshot.with(|_| {});
         }
         let now = state.scenario.with(|scenario| {
@@ -182,11 +182,11 @@ fn run_step(state: &LabState, code: &str, is_first: bool) -> bool {
     match (sign, rest.parse().ok().map(Span)) {
         ("@", Some(at)) => {
             state.seek_in_lesson_run(Time(at.0));
-            state.notice.set(String::new());
+            state.feedback.notice.set(String::new());
         }
         ("=", _) => {
             let refusal = state.set_settings(&parse_settings(code)).err();
-            state.notice.set(refusal.clone().unwrap_or_default());
+            state.feedback.notice.set(refusal.clone().unwrap_or_default());
             return refusal.is_none();
         }
         ("+", Some(span)) if is_first => state.skip_beyond_playback(span),
@@ -207,8 +207,8 @@ pub(super) fn run_steps(state: &LabState, steps: &str, outcome: Option<String>, 
         _ => steps.split(' ').enumerate().all(|(nth, code)| run_step(state, code, nth == 0)),
     };
     if is_done && let Some(text) = outcome {
-        let at = state.play_until.get().map_or(state.now(), |(at, _)| at);
-        state.experiment_outcome.replace(Some(LessonSentence { at, text, ..LessonSentence::default() }));
+        let at = state.playback.play_until.get().map_or(state.now(), |(at, _)| at);
+        state.playback.experiment_outcome.replace(Some(LessonSentence { at, text, ..LessonSentence::default() }));
         state.refresh();
     }
 }

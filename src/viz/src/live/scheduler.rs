@@ -52,7 +52,7 @@ impl RenderTask {
 /// Queues a part during playback, and returns whether it must wait. While it waits, its effect tracks only its turn and
 /// the reader's input.
 pub fn defer_if_playing(state: &LabState, turn: &Rc<RenderTask>) -> bool {
-    if !state.is_playback_update.get() {
+    if !state.playback.is_playback_update.get() {
         return false;
     }
     turn.trigger.track();

@@ -3,16 +3,16 @@
 
 use core::cell::RefCell;
 
+use pictures::snapshot::Snapshot;
+use pictures::timeline::Axis;
 use reactive_graph::prelude::*;
 use sim::Time;
 use web_sys::{HtmlElement, Node, SvgTransform};
 
-use crate::lab::snapshot::Snapshot;
+use crate::figure::handle::LabHandle;
 use crate::lab::state::LabState;
 use crate::live::playhead::{ElementCache, first_svg_transform, set_text, set_translation, text_node};
 use crate::panels::diagram::DiagramLayout;
-use crate::stage::handle::LabHandle;
-use crate::stage::timeline::Axis;
 
 /// The playheads' elements. Each is valid until its drawing is redrawn.
 #[derive(Default)]
@@ -52,7 +52,7 @@ impl SheetPlayheads {
     fn find(state: &LabState, figure: &HtmlElement, snapshot: &Snapshot) -> Self {
         let moved =
             |selector: &str| figure.query_selector(selector).ok().flatten().and_then(|el| first_svg_transform(&el));
-        let width = state.chart_width.get_untracked();
+        let width = state.sizes.chart_width.get_untracked();
         let lanes = LanesPlayhead {
             axis: width.axis(snapshot),
             line: moved("[data-lanes-now]"),
@@ -63,7 +63,7 @@ impl SheetPlayheads {
             line: moved("[data-near-now]"),
             future_overlay: moved("[data-near-veil]"),
             text: text_node(figure, "[data-near-now] .cursor-n"),
-            follows_cursor: state.zoomed_span.with_untracked(Option::is_none),
+            follows_cursor: state.focus.zoomed_span.with_untracked(Option::is_none),
         });
         Self { lanes: Some(lanes), diagram: near }
     }

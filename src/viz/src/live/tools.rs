@@ -1,16 +1,17 @@
 //! Runs the commands of the chunk `controls`.
 
+use pictures::snapshot::Selection;
 use reactive_graph::prelude::*;
 use sim::{Action, ProcessId};
 
 use crate::dom::page::{document, focus};
+use crate::figure::command::{Command, DetailsCommand, ServerAction, ToolCommand};
+use crate::figure::handle::LabHandle;
+use crate::figure::transport;
 use crate::lab::sheet::Sheet;
-use crate::lab::state::{LabState, Selection};
+use crate::lab::state::LabState;
 use crate::live::{chunks, prose};
 use crate::panels::{menu, sides, text_view, why};
-use crate::stage::command::{Command, DetailsCommand, ServerAction, ToolCommand};
-use crate::stage::handle::LabHandle;
-use crate::stage::transport;
 
 pub(super) fn run_command(handle: &LabHandle, command: ToolCommand) {
     let state = &handle.state;
@@ -20,9 +21,11 @@ pub(super) fn run_command(handle: &LabHandle, command: ToolCommand) {
         ToolCommand::Faster => transport::shift_speed(state, 1),
         ToolCommand::OnSelected(action) => match state.selected_server() {
             Some(id) => _ = state.apply_action(action.to_sim_action(id)),
-            None => state.notice.set("Click a machine first.".to_owned()),
+            None => state.feedback.notice.set("Click a machine first.".to_owned()),
         },
-        ToolCommand::CrashOrRestart(id) => state.crash_or_restart(id),
+        ToolCommand::Drop(chosen) => state.perform_move(&chosen),
+        ToolCommand::ForceElection => state.force_election(),
+        ToolCommand::SplitVote => state.force_split_vote(),
         ToolCommand::Reconnect(id) => state.reconnect(id),
         ToolCommand::PerformMove(nth) => {
             if let Some(chosen) = menu::moves_of_selection(state).get(nth) {
@@ -43,12 +46,12 @@ pub(super) fn run_command(handle: &LabHandle, command: ToolCommand) {
         ToolCommand::ToggleSidePicker { picks_by_letters } => sides::toggle_side_picker(handle, picks_by_letters),
         ToolCommand::ToggleSide(id) => state.toggle_side(id),
         ToolCommand::AddSide => state.add_side(),
-        ToolCommand::SetCutDirection(direction) => state.cut_direction.set(direction),
+        ToolCommand::SetCutDirection(direction) => state.cut_tools.cut_direction.set(direction),
         ToolCommand::CutSides => sides::cut_picked_sides(state),
         ToolCommand::AskWhy(event) => why::toggle_short_answer(handle, event),
-        ToolCommand::CloseWhy => state.why_event.set(None),
+        ToolCommand::CloseWhy => state.focus.why_event.set(None),
         ToolCommand::GoToCause(at, event) => {
-            state.selection.set(Selection::Event(event));
+            state.focus.selection.set(Selection::Event(event));
             state.pause_at(at);
             state.pan_zoom_to(at);
         }
@@ -56,13 +59,15 @@ pub(super) fn run_command(handle: &LabHandle, command: ToolCommand) {
             state.select(Selection::Event(event));
             handle.send(DetailsCommand::ShowSheet(Sheet::Machines));
         }
-        ToolCommand::ShowEarlierLines => state.log_line_count.update(|lines| *lines += text_view::LOG_LINES_PER_PAGE),
+        ToolCommand::ShowEarlierLines => {
+            state.details.log_line_count.update(|lines| *lines += text_view::LOG_LINES_PER_PAGE);
+        }
         ToolCommand::GoToLine(at, event) => {
             state.pause_at(at);
             // The log is drawn again around the line, which should keep the focus.
             handle.find(&format!("[data-line=\"{}\"]", event.0)).inspect(focus);
         }
-        ToolCommand::ShowHint => state.attempt.update(|trial| trial.hints_shown += 1),
+        ToolCommand::ShowHint => state.challenge.attempt.update(|trial| trial.hints_shown += 1),
         ToolCommand::PlaySolution => {
             state.show_solution();
             focus(&handle.figure);
@@ -75,7 +80,7 @@ pub(super) fn run_command(handle: &LabHandle, command: ToolCommand) {
         }
         ToolCommand::SetSetting { key, value } => {
             if let Err(why) = state.set_setting(&key, &value) {
-                state.notice.set(why);
+                state.feedback.notice.set(why);
             }
         }
         ToolCommand::ToggleMenu if menu::is_open(state) => menu::close(handle),
@@ -103,7 +108,7 @@ impl ServerAction {
 
 /// An event has no menu, so its server's is opened.
 fn menu_target(state: &LabState) -> Selection {
-    match state.selection.get_untracked() {
+    match state.focus.selection.get_untracked() {
         Selection::Event(_) => state.selected_server().map_or(Selection::Nothing, Selection::Process),
         selection => selection,
     }
@@ -114,11 +119,11 @@ fn on_escape(handle: &LabHandle) {
     let state = &handle.state;
     // Whatever is still loading must not open afterwards.
     chunks::clear_pending_commands(state);
-    let has_sheet = state.open_sheet.get_untracked().is_some();
+    let has_sheet = state.details.open_sheet.get_untracked().is_some();
     if menu::is_open(state) {
         menu::close(handle);
-    } else if has_sheet || state.picked_sides.with_untracked(Option::is_some) {
-        state.picked_sides.set(None);
+    } else if has_sheet || state.cut_tools.picked_sides.with_untracked(Option::is_some) {
+        state.cut_tools.picked_sides.set(None);
         if has_sheet {
             handle.send(DetailsCommand::Close);
         }
@@ -138,6 +143,6 @@ fn toggle_full_screen(handle: &LabHandle) {
     if document().fullscreen_element().is_some() {
         document().exit_fullscreen();
     } else if handle.figure.request_fullscreen().is_err() {
-        handle.state.notice.set("This browser can’t show a lab in full screen.".to_owned());
+        handle.state.feedback.notice.set("This browser can’t show a lab in full screen.".to_owned());
     }
 }

@@ -4,19 +4,20 @@
 use check::{Finding, GoalProgress, GoalState, Meter, Unit};
 use maud::{Markup, html};
 use model::scenario::Scheduled;
+use pictures::number::Coord;
+use pictures::words;
 use reactive_graph::prelude::*;
 
 use crate::dom::icon;
-use crate::dom::number::Coord;
+use crate::figure::narration::render_narration;
+use crate::figure::parts::Part;
+use crate::figure::transport::render_failure_verdict;
 use crate::lab::state::LabState;
-use crate::stage::parts::Part;
-use crate::stage::transport::render_failure_verdict;
-use crate::stage::words;
 
 /// Draws the line above the picture: the first goal that isn't met, how many faults are left, and what has to be kept
 /// meanwhile. Beside the challenge's own list of goals, the styles show only the score.
 pub(crate) fn render_progress_line(state: &LabState) -> Markup {
-    let (trial, Some(challenge)) = (state.attempt.get(), state.challenge()) else { return html! {} };
+    let (trial, Some(challenge)) = (state.challenge.attempt.get(), state.challenge()) else { return html! {} };
     let standing = trial.progress.as_ref().map_or(&[][..], GoalProgress::goals);
     let all = || challenge.goals.iter().zip(standing);
     let to_reach = || all().filter(|(_, (mark, _))| matches!(mark, GoalState::Open | GoalState::Reached(_)));
@@ -65,7 +66,7 @@ pub(crate) const PARTS: [Part; 5] = [
 ];
 
 fn render_goal_list(state: &LabState) -> Markup {
-    let trial = state.attempt.get();
+    let trial = state.challenge.attempt.get();
     let goals = state.challenge().map_or(&[][..], |c| &c.goals);
     // Until the reader begins, the list stays as the page has it, so the text below it doesn't move.
     state.track_reader_input();
@@ -83,7 +84,7 @@ fn render_goal_list(state: &LabState) -> Markup {
 }
 
 fn render_verdict(state: &LabState) -> Markup {
-    let trial = state.attempt.get();
+    let trial = state.challenge.attempt.get();
     let passed = trial.progress.as_ref().is_some_and(GoalProgress::is_passed);
     let lost = trial.progress.as_ref().is_some_and(GoalProgress::is_lost);
     html! {
@@ -97,7 +98,7 @@ fn render_verdict(state: &LabState) -> Markup {
 
 /// Compares the reader's actions, minimized, with the lesson's solution.
 fn render_solution_summary(state: &LabState) -> Markup {
-    let trial = state.attempt.get();
+    let trial = state.challenge.attempt.get();
     let Some(trace) = &trial.solution else { return html! {} };
     let Some(challenge) = state.challenge() else { return html! {} };
     if challenge.solution.is_empty() {
@@ -131,7 +132,7 @@ fn render_action_list(state: &LabState, acts: &[Scheduled], names: &[String]) ->
     html! {
         ol.deeds {
             @for act in acts {
-                li { span.at { (state.format_time(act.at)) } " " span { (words::render_narration(state, &state.with_run(|run| run.describe_action(&act.action)), names)) } }
+                li { span.at { (state.format_time(act.at)) } " " span { (render_narration(state, &state.with_run(|run| run.describe_action(&act.action)), names)) } }
             }
         }
     }
@@ -139,7 +140,7 @@ fn render_action_list(state: &LabState, acts: &[Scheduled], names: &[String]) ->
 
 fn render_fault_budget(state: &LabState) -> Markup {
     let total = state.challenge().map_or(0, |c| c.fault_budget);
-    let used = state.attempt.get().faults_used;
+    let used = state.challenge.attempt.get().faults_used;
     html! {
         @if total == 0 { "You can pass without breaking anything." } @else {
             "You can cause " (total) @if total == 1 { " fault" } @else { " faults" }
@@ -150,7 +151,7 @@ fn render_fault_budget(state: &LabState) -> Markup {
 }
 
 fn render_revealed_hints(state: &LabState) -> Markup {
-    let open = state.attempt.get().hints_shown;
+    let open = state.challenge.attempt.get().hints_shown;
     let hints = state.challenge().map_or(&[][..], |c| &c.hints);
     html! {
         @for (i, hint) in hints.iter().take(open).enumerate() {
@@ -163,7 +164,9 @@ fn render_goal(state: &LabState, text: &str, mark: GoalState, finding: Option<&F
     let (class, icon_name, note) = match mark {
         GoalState::Open => ("", "", finding.map(|finding| goal_progress_text(state, finding)).unwrap_or_default()),
         GoalState::Reached(at) => ("is-reached", "ok", ["reached at ", &state.format_time(at)].concat()),
-        GoalState::Kept if state.attempt.with(|trial| trial.progress.as_ref().is_some_and(GoalProgress::is_passed)) => {
+        GoalState::Kept
+            if state.challenge.attempt.with(|trial| trial.progress.as_ref().is_some_and(GoalProgress::is_passed)) =>
+        {
             ("is-kept", "ok", "kept".to_owned())
         }
         GoalState::Kept => ("is-kept", "ok", "OK so far".to_owned()),

@@ -6,16 +6,16 @@
 use maud::{Markup, html};
 use model::chart::{Chart, Series, SeriesKind};
 use model::view::EventKind;
+use pictures::canvas::{Anchor, AnchorMemory, Canvas, Label, Metrics, Plot, Scale, TextStyle, point};
+use pictures::number::{Coord, round_up_to_nice};
+use pictures::snapshot::Snapshot;
+use pictures::timeline::path::Path;
+use pictures::timeline::ruler::draw_ruler;
+use pictures::viewport::ChartWidth;
 use reactive_graph::prelude::*;
 use sim::Time;
 
-use crate::canvas::{Anchor, AnchorMemory, Canvas, Label, Metrics, Plot, Scale, TextStyle, point};
-use crate::dom::number::{Coord, round_up_to_nice};
-use crate::lab::snapshot::Snapshot;
 use crate::lab::state::LabState;
-use crate::stage::timeline::path::Path;
-use crate::stage::timeline::ruler::draw_ruler;
-use crate::stage::timeline::{Axis, chart_widths};
 
 /// The height of the plot area.
 const PLOT_HEIGHT: f32 = 104.0;
@@ -42,7 +42,7 @@ pub fn render_charts(state: &LabState) -> Markup {
                         p.panel-title { (chart.title) " " span { (chart.unit) } }
                         (render_legend(chart, snapshot.view.at))
                     }
-                    @for &(width, class) in chart_widths(state) { (draw_chart(chart, &snapshot, width.axis(&snapshot), width.px(), class)) }
+                    (draw_chart(chart, &snapshot, state.sizes.chart_width.get()))
                     (render_data_table(chart))
                 }
             }
@@ -113,7 +113,8 @@ fn stroke_class(nth: usize, bundle: bool) -> &'static str {
     if bundle { "is-many" } else { LINE_CLASSES[nth % LINE_STYLE_COUNT] }
 }
 
-fn draw_chart(chart: &Chart, snapshot: &Snapshot, axis: Axis, px: f32, class: &str) -> Markup {
+fn draw_chart(chart: &Chart, snapshot: &Snapshot, width: ChartWidth) -> Markup {
+    let (axis, px) = (width.axis(snapshot), width.px());
     let foot = TOP_MARGIN + PLOT_HEIGHT;
     let most = round_up_to_nice(
         chart.series.iter().flat_map(|series| &series.points).map(|(_, value)| *value).max().unwrap_or(0),
@@ -134,7 +135,7 @@ fn draw_chart(chart: &Chart, snapshot: &Snapshot, axis: Axis, px: f32, class: &s
     let bundle = chart.series.len() > LINE_STYLE_COUNT;
     let now = axis.x(snapshot.view.at);
     html! {
-        svg class={ "overview-svg chart-svg " (class) } translate="no" viewBox={ "0 0 " (Coord(px)) " " (Coord(foot + 30.0)) } aria-hidden="true" {
+        svg.overview-svg.chart-svg.is-live translate="no" viewBox={ "0 0 " (Coord(px)) " " (Coord(foot + 30.0)) } aria-hidden="true" {
             path.chart-grid d=(grid_lines_path(plot).d_attribute()) {}
             path.chart-faults d=(fault_lines_path(snapshot, plot).d_attribute()) {}
             @for (nth, series) in chart.series.iter().enumerate() {

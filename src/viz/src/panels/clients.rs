@@ -6,19 +6,19 @@ pub mod verdict;
 use labs::People;
 use maud::{Markup, html};
 use model::view::{ClientLane, OpSpan, Verdict};
+use pictures::canvas::{Anchor, AnchorMemory, Canvas, Metrics, Point, TextStyle, Wording, point};
+use pictures::number::Coord;
+use pictures::snapshot::Snapshot;
+use pictures::timeline::Axis;
+use pictures::timeline::names::{lane_name, margin_for};
+use pictures::timeline::path::PathsByStyle;
+use pictures::timeline::ruler::draw_ruler;
+use pictures::viewport::ChartWidth;
 use reactive_graph::prelude::*;
 use sim::Time;
 
 use self::verdict::ConsistencyVerdict;
-use crate::canvas::{Anchor, AnchorMemory, Canvas, Metrics, Point, TextStyle, Wording, point};
-use crate::dom::number::Coord;
-use crate::lab::snapshot::Snapshot;
 use crate::lab::state::LabState;
-use crate::lab::viewport::ChartWidth;
-use crate::stage::timeline::names::{lane_name, margin_for};
-use crate::stage::timeline::path::PathsByStyle;
-use crate::stage::timeline::ruler::draw_ruler;
-use crate::stage::timeline::{Axis, chart_widths};
 
 const FIRST_LANE_Y: f32 = 16.0;
 const LANE_HEIGHT: f32 = 30.0;
@@ -29,7 +29,7 @@ const TICK_WIDTH_MAX: f32 = 7.0;
 pub fn draw_client_lanes(state: &LabState) -> Markup {
     let snapshot = state.snapshot.get();
     let consistency = verdict::verdict_so_far(state, &snapshot);
-    html! { @for &(width, class) in chart_widths(state) { (draw_lanes_at_width(&snapshot, &state.lesson_text.stake.people, &consistency, width, class)) } }
+    draw_lanes_at_width(&snapshot, &state.lesson_text.stake.people, &consistency, state.sizes.chart_width.get())
 }
 
 fn draw_lanes_at_width(
@@ -37,7 +37,6 @@ fn draw_lanes_at_width(
     people: &People,
     consistency: &ConsistencyVerdict,
     width: ChartWidth,
-    class: &str,
 ) -> Markup {
     let story = &snapshot.overview;
     let names = story.client_lanes.iter().map(|lane| people.name_of(lane.process).unwrap_or(&lane.name));
@@ -51,7 +50,7 @@ fn draw_lanes_at_width(
         canvas.styled_text(anchor, &lane_name(name, "", &[]));
     }
     html! {
-        svg class={ "overview-svg clients-svg " (class) } translate="no" viewBox={ "0 0 " (Coord(width.px())) " " (Coord(foot + 32.0)) }
+        svg.overview-svg.clients-svg.is-live translate="no" viewBox={ "0 0 " (Coord(width.px())) " " (Coord(foot + 32.0)) }
             role="img" aria-label="What the clients asked, and what came of it: told in words below" {
             (consistency.draw_conflict_window(axis, strip - 4.0))
             @for (i, client) in story.client_lanes.iter().enumerate() { (draw_client_lane(canvas, client, FIRST_LANE_Y + LANE_HEIGHT * i as f32, axis, story.simulated_until)) }

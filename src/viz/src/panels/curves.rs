@@ -3,14 +3,14 @@
 
 use maud::{Markup, html};
 use model::chart::{Chart, METRICS_WINDOW, Metric, Series, SeriesKind};
+use pictures::canvas::{Plot, Point, Rect, point};
+use pictures::number::round_up_to_nice;
+use pictures::timeline::line::timeline_end;
 use reactive_graph::prelude::*;
 use sim::Time;
 
 use super::charts::{format_value, value_at};
-use crate::canvas::{Plot, Point, Rect, point};
-use crate::dom::number::round_up_to_nice;
 use crate::lab::state::LabState;
-use crate::lab::viewport::TimelineScale;
 
 /// The number of charts shown.
 const CHARTS_SHOWN: usize = 2;
@@ -30,7 +30,7 @@ const VIEWBOX_HEIGHT: f32 = 40.0;
 /// Renders the charts of the run so far, with their values at the cursor.
 pub fn render_small_charts(state: &LabState) -> Markup {
     let snapshot = state.snapshot.get();
-    let (span, now) = (TimelineScale::of(state, &snapshot).end, snapshot.view.at);
+    let (span, now) = (timeline_end(&state.facts()), snapshot.view.at);
     state.with_charts(
         |charts| html! { @for chart in charts.iter().take(CHARTS_SHOWN) { (render_small_chart(chart, span, now)) } },
     )

@@ -12,15 +12,14 @@ mod stamps;
 
 use labs::People;
 use maud::{Markup, html};
+use pictures::canvas::{Anchor, AnchorMemory, Metrics, TextStyle, Wording, point};
+use pictures::number::{Coord, whole_ms};
+use pictures::snapshot::Snapshot;
+use pictures::viewport::ChartWidth;
 use reactive_graph::prelude::*;
 use sim::Time;
 
-use crate::canvas::{Anchor, AnchorMemory, Metrics, TextStyle, Wording, point};
-use crate::dom::number::{Coord, whole_ms};
-use crate::lab::snapshot::Snapshot;
 use crate::lab::state::LabState;
-use crate::lab::viewport::ChartWidth;
-use crate::stage::timeline::chart_widths;
 
 pub(crate) use layout::DiagramLayout;
 
@@ -58,21 +57,18 @@ impl DetailLevel {
 
 /// Draws the space-time diagram.
 pub fn draw_diagram(state: &LabState) -> Markup {
-    let (snapshot, picked) = (state.snapshot.get(), state.selection.get());
-    html! {
-        @for &(width, class) in chart_widths(state) {
-            @if let Some(field) = DiagramLayout::new(&snapshot, width) { (draw_diagram_at_width(&snapshot, &state.lesson_text.stake.people, picked, &field, width, class)) }
-        }
-    }
+    let (snapshot, picked) = (state.snapshot.get(), state.focus.selection.get());
+    let (people, width) = (&state.lesson_text.stake.people, state.sizes.chart_width.get());
+    let field = DiagramLayout::new(&snapshot, width);
+    field.map(|field| draw_diagram_at_width(&snapshot, people, picked, &field, width)).unwrap_or_default()
 }
 
 fn draw_diagram_at_width(
     snapshot: &Snapshot,
     people: &People,
-    picked: crate::lab::state::Selection,
+    picked: pictures::snapshot::Selection,
     field: &DiagramLayout,
     width: ChartWidth,
-    class: &str,
 ) -> Markup {
     let near = &snapshot.zoomed_span;
     let detail =
@@ -96,7 +92,7 @@ fn draw_diagram_at_width(
     let placed = canvas.place_labels(&mut AnchorMemory::default());
     let (over_veil, under_veil) = placed.split_at(placed.len() - event_count);
     html! {
-        svg class={ "spacetime-svg " (class) } translate="no" viewBox={ "0 0 " (Coord(width.px())) " " (Coord(field.height)) } role="application" tabindex="0"
+        svg.spacetime-svg.is-live translate="no" viewBox={ "0 0 " (Coord(width.px())) " " (Coord(field.height)) } role="application" tabindex="0"
             aria-label={ "Space-time diagram, " (whole_ms(near.from)) " to " (whole_ms(near.to)) " milliseconds. Left and Right go from event to event, Enter goes to its moment." }
             data-diagram data-from-us=(near.from.0) data-to-us=(near.to.0) data-arrows=(near.diagram.arrows.len()) {
             g aria-hidden="true" {

@@ -1,19 +1,18 @@
 //! The pictures of the details and of histories: no words overlap or leave them, and names are whole.
 
 use maud::Markup;
+use pictures::canvas::audit::audit;
+use pictures::snapshot::{Selection, compute_details};
+use pictures::viewport::ChartWidth;
 use reactive_graph::prelude::*;
 use sim::{Action, ProcessId, Time};
 
 use super::history::draw::{HistoryPicture, PictureWidth};
 use super::history::verdicts::Verdicts;
+use super::lanes::{draw_lanes_overlay, draw_static_lanes};
 use super::{charts, clients, diagram};
-use crate::canvas::audit::audit;
 use crate::lab::fixture::{course_history_exercises, course_labs, start_lab_with_settings};
 use crate::lab::sheet::Sheet;
-use crate::lab::snapshot::compute_details;
-use crate::lab::state::Selection;
-use crate::lab::viewport::ChartWidth;
-use crate::stage::timeline::{draw_lanes_overlay, draw_static_lanes};
 
 const LONG_NAME: &str = "payments-db-2";
 
@@ -39,18 +38,18 @@ fn the_details_of_each_protocol_are_legible() {
             let (state, end) =
                 (start_lab_with_settings(&block, &[]), block.lesson_text.answer_time.unwrap_or(block.lab.poster));
             state.compute_details.set(Some(compute_details));
-            state.open_sheet.set(Some(Sheet::Messages));
+            state.details.open_sheet.set(Some(Sheet::Messages));
             // Acting in the past starts a second run.
             state.seek(end);
             state.seek(Time(end.0 / 2));
             state.apply_action(Action::Crash(ProcessId(0).into()));
-            state.playing.set(false);
+            state.playback.playing.set(false);
             state.seek(end);
             if let Some(arrow) = state.snapshot.get().zoomed_span.diagram.arrows.last() {
                 state.select(Selection::Event(arrow.sent_event));
             }
             for width in [ChartWidth::Column, ChartWidth::Narrow] {
-                state.chart_width.set(width);
+                state.sizes.chart_width.set(width);
                 let case = format!("{}, {width:?}, {name:?}", block.lab.number);
                 for draw in [diagram::draw_diagram, draw_static_lanes] {
                     faults.extend(faults_of(&case, name, &|| draw(&state)));

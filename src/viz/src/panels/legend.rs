@@ -3,12 +3,12 @@
 use maud::{Markup, PreEscaped, html};
 use model::view::NodeKind;
 use model::view::legend::NodeMark;
+use pictures::canvas::symbols::{cylinder_path, pipe_path};
+use pictures::canvas::{Point, Rect};
+use pictures::stage::has_rows;
 use reactive_graph::prelude::*;
 
-use crate::canvas::symbols::{cylinder_path, pipe_path};
-use crate::canvas::{Point, Rect};
 use crate::lab::state::LabState;
-use crate::stage::picture::has_rows;
 
 /// The source of a mark's description.
 enum SymbolMeaning {
@@ -111,7 +111,7 @@ mod tests {
 
     #[test]
     fn a_client_is_the_person_that_the_pictures_draw() {
-        assert!(MARKS.iter().any(|(mark, _)| mark.contains(crate::canvas::symbols::PERSON_PATH)));
+        assert!(MARKS.iter().any(|(mark, _)| mark.contains(pictures::canvas::symbols::PERSON_PATH)));
     }
 
     #[test]

@@ -10,6 +10,9 @@ use core::cell::{Cell, RefCell};
 use maud::{Markup, html};
 use model::view::Status;
 use model::view::scene::Move;
+use pictures::snapshot::Selection;
+use pictures::stage::layout_of;
+use pictures::words;
 use reactive_graph::prelude::*;
 use reactive_graph::signal::ArcRwSignal;
 use sim::MsgId;
@@ -18,10 +21,8 @@ use web_sys::Element;
 use crate::dom::events::{number_attribute, process_id_attribute};
 use crate::dom::icon::icon;
 use crate::dom::page::focus_without_scrolling;
-use crate::lab::state::{LabState, Selection};
-use crate::stage::handle::LabHandle;
-use crate::stage::picture::scene_of;
-use crate::stage::words;
+use crate::figure::handle::LabHandle;
+use crate::lab::state::LabState;
 
 /// Matches the elements of the stage that have a menu.
 pub(crate) const MENU_TARGETS_SELECTOR: &str = "[data-node], [data-client], [data-link], [data-message]";
@@ -66,13 +67,14 @@ pub(crate) fn short_target(state: &LabState) -> Option<Selection> {
 
 fn set_short_target(state: &LabState, target: Option<Selection>) {
     state.extensions.get_or_default::<MenuState>().short_target.set(target);
-    state.selection.notify();
+    state.focus.selection.notify();
 }
 
 /// Selects a target and opens its short menu. While the details are open, they show the selection instead.
 pub(crate) fn open_short(state: &LabState, target: Selection) {
     state.select(target);
-    let is_free = state.open_sheet.get_untracked().is_none() && state.picked_sides.with_untracked(Option::is_none);
+    let is_free = state.details.open_sheet.get_untracked().is_none()
+        && state.cut_tools.picked_sides.with_untracked(Option::is_none);
     set_short_target(state, is_free.then_some(target));
 }
 
@@ -80,7 +82,7 @@ pub(crate) fn open_short(state: &LabState, target: Selection) {
 pub(crate) fn toggle_short(handle: &LabHandle, target: Selection) {
     let state = &handle.state;
     match target {
-        Selection::Process(id) if state.picked_sides.with_untracked(Option::is_some) => state.toggle_side(id),
+        Selection::Process(id) if state.cut_tools.picked_sides.with_untracked(Option::is_some) => state.toggle_side(id),
         _ if short_target(state) == Some(target) => _ = close_short(handle),
         _ => open_short(state, target),
     }
@@ -123,7 +125,7 @@ pub(crate) fn target_of_element(el: &Element) -> Option<Selection> {
 
 /// Renders the short menu, so that nobody has to know about right clicks and long presses.
 pub(crate) fn render_short_menu(state: &LabState) -> Markup {
-    state.selection.track();
+    state.focus.selection.track();
     let name = match short_target(state) {
         Some(Selection::Process(id)) => {
             let names = state.snapshot.with_untracked(|snapshot| words::process_names(&snapshot.view));
@@ -165,5 +167,5 @@ pub(crate) fn moves_of_selection(state: &LabState) -> Vec<Move> {
     let Some(id) = state.selected_process().filter(|_| state.lesson_text.stake.has_scene()) else {
         return Vec::new();
     };
-    scene_of(state).moves_of(id).map(|(it, _)| it.clone()).collect()
+    layout_of(&state.facts()).moves_of(id).map(|(it, _)| it.clone()).collect()
 }

@@ -8,6 +8,7 @@ pub mod curves;
 pub mod diagram;
 pub mod drawings;
 pub mod history;
+pub mod lanes;
 #[cfg(test)]
 mod layout_test;
 pub mod legend;

@@ -9,8 +9,8 @@ use sim::Time;
 use web_sys::HtmlElement;
 
 use crate::dom::page::{clone_template, document};
+use crate::figure::handle::LabHandle;
 use crate::lab::state::LabState;
-use crate::stage::handle::LabHandle;
 
 /// Returns the page's one template for a link that can't be opened.
 #[cfg(feature = "ssr")]
@@ -50,7 +50,7 @@ pub(crate) fn open_linked_run(handle: &LabHandle) {
             // Scrolling took the lab there before the reload, and the question is open again.
             Ok((scenario, moment)) if !sent && scenario == lab.scenario && handle.state.is_open_answer(moment) => {}
             Ok((scenario, moment)) => {
-                handle.state.playing.set(false);
+                handle.state.playback.playing.set(false);
                 handle.state.restart_scenario_at(&scenario, moment);
             }
             Err(why) if sent => show_link_error(figure, &why),
@@ -71,7 +71,7 @@ pub(crate) fn open_linked_run(handle: &LabHandle) {
     }
     match decode_run(lab, &asked.run_code) {
         Ok((scenario, moment)) => {
-            handle.state.playing.set(false);
+            handle.state.playback.playing.set(false);
             handle.state.restart_scenario_at(&scenario, moment);
         }
         Err(why) => show_link_error(figure, &why),

@@ -3,6 +3,9 @@
 
 use maud::{Markup, html};
 use model::View;
+use pictures::node::epoch_class;
+use pictures::sides::assign_clients_to_sides;
+use pictures::words;
 use reactive_graph::prelude::*;
 use sim::ProcessId;
 use web_sys::KeyboardEvent;
@@ -10,13 +13,11 @@ use web_sys::KeyboardEvent;
 use crate::dom::events::closest;
 use crate::dom::icon::icon;
 use crate::dom::page::focus;
+use crate::figure::handle::LabHandle;
+use crate::figure::narration::render_narration;
 use crate::lab::sides::sides_with_remaining_nodes;
 use crate::lab::state::{CutDirection, LabState};
 use crate::panels::menu;
-use crate::stage::handle::LabHandle;
-use crate::stage::node::epoch_class;
-use crate::stage::sides::assign_clients_to_sides;
-use crate::stage::words;
 
 /// The most processes that fit in a row of toggles on a phone. With more, clients are chosen in the picture.
 const TOGGLES_MAX: usize = 7;
@@ -25,10 +26,10 @@ const NAMED_MAX: usize = 4;
 
 /// Draws a toggle for each node, the current sides, and the cut's direction.
 pub(crate) fn render_side_picker(state: &LabState) -> Markup {
-    let Some(sides) = state.picked_sides.get() else { return html! {} };
+    let Some(sides) = state.cut_tools.picked_sides.get() else { return html! {} };
     let snapshot = state.snapshot.get();
     let (view, nodes) = (&snapshot.view, &snapshot.view.nodes);
-    let all = assign_clients_to_sides(view, state.viewport.get(), &sides_with_remaining_nodes(&sides, nodes));
+    let all = assign_clients_to_sides(view, state.sizes.viewport.get(), &sides_with_remaining_nodes(&sides, nodes));
     let names = words::process_names(view);
     let chosen = sides.iter().filter(|side| !side.is_empty()).count();
     let ready = all.len() > 1;
@@ -48,7 +49,7 @@ pub(crate) fn render_side_picker(state: &LabState) -> Markup {
                     @let on = current.contains(&client.id);
                     button.btn.is-on[on] type="button" data-do="side" data-process=(client.id.0)
                         aria-pressed=(if on { "true" } else { "false" }) aria-label={ "Client " (state.in_lesson_terms(&client.name, &names)) " on this side" } {
-                        span { (words::render_narration(state, &client.name, &names)) }
+                        span { (render_narration(state, &client.name, &names)) }
                     }
                 }
             }
@@ -69,7 +70,7 @@ pub(crate) fn render_side_picker(state: &LabState) -> Markup {
 
 /// Draws the choice of a two-way or one-way cut. A one-way button lists the sides in the blocked direction.
 fn render_cut_direction_buttons(state: &LabState, view: &View, all: &[Vec<ProcessId>]) -> Markup {
-    let way = state.cut_direction.get();
+    let way = state.cut_tools.cut_direction.get();
     let back: Vec<Vec<ProcessId>> = all.iter().rev().cloned().collect();
     // To save room, list clients only if a side has no server.
     let short = |side: &[ProcessId]| {
@@ -99,7 +100,7 @@ fn render_member_labels(state: &LabState, view: &View, side: &[ProcessId]) -> Ma
         span.sides-who {
             @for n in view.nodes.iter().filter(|n| side.contains(&n.id)) { span.nd { (n.name) } " " }
             @if clients.len() > NAMED_MAX { (clients.len()) " clients" }
-            @else { @for client in clients { (words::render_narration(state, &client.name, &words::process_names(view))) " " } }
+            @else { @for client in clients { (render_narration(state, &client.name, &words::process_names(view))) " " } }
         }
     }
 }
@@ -107,14 +108,14 @@ fn render_member_labels(state: &LabState, view: &View, side: &[ProcessId]) -> Ma
 /// Opens the picker, or closes it.
 pub(crate) fn toggle_side_picker(handle: &LabHandle, picks_by_letters: bool) {
     let state = &handle.state;
-    let opens = state.picked_sides.with_untracked(Option::is_none);
+    let opens = state.cut_tools.picked_sides.with_untracked(Option::is_none);
     menu::close(handle);
-    state.cut_direction.set(CutDirection::Both);
-    state.picked_sides.set(opens.then(Vec::new));
+    state.cut_tools.cut_direction.set(CutDirection::Both);
+    state.cut_tools.picked_sides.set(opens.then(Vec::new));
     if opens {
-        state.playing.set(false);
+        state.playback.playing.set(false);
         if picks_by_letters {
-            state.notice.set("Press the letters of the machines on one side, then Enter.".to_owned());
+            state.feedback.notice.set("Press the letters of the machines on one side, then Enter.".to_owned());
         } else if let Some(first) = handle.find(".sides button") {
             focus(&first);
         }
@@ -123,17 +124,20 @@ pub(crate) fn toggle_side_picker(handle: &LabHandle, picks_by_letters: bool) {
 
 /// Cuts the chosen sides apart.
 pub(crate) fn cut_picked_sides(state: &LabState) {
-    let (Some(sides), snapshot) = (state.picked_sides.get_untracked(), state.snapshot.get_untracked()) else { return };
+    let (Some(sides), snapshot) = (state.cut_tools.picked_sides.get_untracked(), state.snapshot.get_untracked()) else {
+        return;
+    };
     state.apply_picked_partition(assign_clients_to_sides(
         &snapshot.view,
-        state.viewport.get_untracked(),
+        state.sizes.viewport.get_untracked(),
         &sides_with_remaining_nodes(&sides, &snapshot.view.nodes),
     ));
 }
 
 /// Cuts on Enter, unless the focus is in the picker, a menu, a sheet, the text view or a field.
 pub(crate) fn cut_on_enter(handle: &LabHandle, e: &KeyboardEvent) -> bool {
-    let chosen = handle.state.picked_sides.with_untracked(|sides| sides.iter().flatten().any(|side| !side.is_empty()));
+    let chosen =
+        handle.state.cut_tools.picked_sides.with_untracked(|sides| sides.iter().flatten().any(|side| !side.is_empty()));
     let cuts = e.key() == "Enter" && chosen && closest(e, ".sides, .menu, .sheet, .alt, input, select").is_none();
     if cuts {
         cut_picked_sides(&handle.state);

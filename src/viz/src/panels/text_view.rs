@@ -5,6 +5,10 @@ use core::cell::RefCell;
 use maud::{Markup, html};
 use model::View;
 use model::view::{EventKind, EventView, Role};
+use pictures::scenes::ring::queues;
+use pictures::scenes::unused_servers;
+use pictures::snapshot::Snapshot;
+use pictures::words;
 use reactive_graph::prelude::*;
 use reactive_graph::signal::ArcRwSignal;
 use registry::Run;
@@ -12,12 +16,9 @@ use sim::{EventId, Span, Time};
 
 use crate::dom::events::Listener;
 use crate::dom::page::{now_ms, window};
-use crate::lab::snapshot::Snapshot;
+use crate::figure::handle::LabHandle;
+use crate::figure::narration::render_narration;
 use crate::lab::state::LabState;
-use crate::stage::handle::LabHandle;
-use crate::stage::scenes::ring::queues;
-use crate::stage::scenes::unused_servers;
-use crate::stage::words;
 
 /// The number of lines that the log shows at first, and that *Earlier* adds.
 pub(crate) const LOG_LINES_PER_PAGE: usize = 50;
@@ -34,20 +35,21 @@ const TOLD_AT_ONCE: usize = 6;
 
 /// Describes the current state in sentences. A live lab does so only while the text view is open.
 pub(crate) fn render_state_description(state: &LabState) -> Markup {
-    if state.is_live() && state.log_line_count.get() == 0 {
+    if state.is_live() && state.details.log_line_count.get() == 0 {
         return html! {};
     }
     let snapshot = state.snapshot.get();
     let names = words::process_names(&snapshot.view);
-    let unused = unused_servers(state);
-    let sentences =
-        words::describe_view(&snapshot.view, &unused).into_iter().chain(queues::describe_queues(state, &unused));
+    let unused = unused_servers(&state.facts());
+    let sentences = words::describe_view(&snapshot.view, &unused)
+        .into_iter()
+        .chain(queues::describe_queues(&state.facts(), &unused));
     html! { @for sentence in sentences { li { (words::render_with_styled_names(&sentence, &names)) } } }
 }
 
 /// Lists the latest events, as buttons that go to their moments.
 pub(crate) fn render_event_log(state: &LabState) -> Markup {
-    let wanted = state.log_line_count.get();
+    let wanted = state.details.log_line_count.get();
     if wanted == 0 {
         return html! {};
     }
@@ -61,7 +63,7 @@ pub(crate) fn render_event_log(state: &LabState) -> Markup {
         @for (i, e) in lines.iter().enumerate() {
             li.is-fault[matches!(e.kind, EventKind::Violation)] aria-current=[(here == Some(i)).then_some("time")] {
                 button.moment type="button" data-do="to-line" data-line=(e.id.0) data-at-us=(e.at.0) {
-                    span.at { (state.format_time(e.at)) } " " span { (words::render_narration(state, &e.text, &names)) }
+                    span.at { (state.format_time(e.at)) } " " span { (render_narration(state, &e.text, &names)) }
                 }
             }
         }
@@ -94,64 +96,62 @@ fn event_log_lines(run: &Run, wanted: usize) -> (Vec<EventView>, bool, Time) {
     (found, surplus > 0, now)
 }
 
-impl LabState {
-    /// Announces the events between two snapshots: all when stepping, and during playback the most important ones, as
-    /// fast as they can be spoken ([`SpeechQueue`]). An invariant violation is announced immediately, and only once.
-    pub(crate) fn announce_new_events(&self, old: &Snapshot, new: &Snapshot) {
-        let announcer = self.extensions.get_or_default::<Announcer>();
-        let last = new.recent_events.last();
-        let noted = last.map(|e| (e.id, new.branch));
-        if noted.is_some() && (announcer.last_event.get_untracked() != noted || old.end != new.end) {
-            announcer.last_event.set(noted);
-        }
-        let fresh = old.branch != new.branch || old.recent_events.last().map(|e| e.id) != last.map(|e| e.id);
-        // A reader's action adds events without advancing time. Rewinding is silent.
-        let (was, is) = (old.view.at, new.view.at);
-        let playing = self.playing.get_untracked();
-        // When the reader pauses, flush the pending line.
-        let held = if playing { None } else { announcer.speech_queue.take().pending_line };
-        if new.branch == old.branch && (is < was || (is == was && !fresh)) {
-            // A lab that pauses itself rewinds a little, to the exact moment.
-            if let Some((_, line, _)) = held {
-                self.announcement.set(line);
-            }
-            return;
-        }
-        self.announce_violation(old, new);
-        // The chunk that describes events may still be loading.
-        if last.is_some_and(|last| last.text.is_empty()) {
-            return;
-        }
-        let line = if playing {
-            announcer.speech_queue.borrow_mut().enqueue_and_take_due(
-                &new.view,
-                most_important_event(old, new),
-                is >= new.end,
-            )
-        } else {
-            let happened = self.with_run(|run| describe_events_at(run, is));
-            match (held, happened) {
-                (Some((_, held, _)), Some(happened)) => Some([&held, "; ", &happened].concat()),
-                (_, happened) => happened,
-            }
-        };
-        if let Some(line) = line {
-            self.announcement.set(line);
-        }
+/// Announces the events between two snapshots: all when stepping, and during playback the most important ones, as
+/// fast as they can be spoken ([`SpeechQueue`]). An invariant violation is announced immediately, and only once.
+pub(crate) fn announce_new_events(state: &LabState, old: &Snapshot, new: &Snapshot) {
+    let announcer = state.extensions.get_or_default::<Announcer>();
+    let last = new.recent_events.last();
+    let noted = last.map(|e| (e.id, new.branch));
+    if noted.is_some() && (announcer.last_event.get_untracked() != noted || old.end != new.end) {
+        announcer.last_event.set(noted);
     }
-
-    fn announce_violation(&self, old: &Snapshot, new: &Snapshot) {
-        let is_broken = |snapshot: &Snapshot| snapshot.view.invariants.iter().any(|it| it.violation.is_some());
-        let fresh = |p: &&model::view::InvariantView| {
-            p.violation.is_some() && !old.view.invariants.iter().any(|o| o.name == p.name && o.violation.is_some())
-        };
-        if let Some(promise) = new.view.invariants.iter().find(fresh)
-            && let Some(breach) = &promise.violation
-        {
-            self.alert.set(["The promise “", promise.name, "” is broken: ", &breach.description, "."].concat());
-        } else if is_broken(old) && !is_broken(new) {
-            self.alert.set(String::new());
+    let fresh = old.branch != new.branch || old.recent_events.last().map(|e| e.id) != last.map(|e| e.id);
+    // A reader's action adds events without advancing time. Rewinding is silent.
+    let (was, is) = (old.view.at, new.view.at);
+    let playing = state.playback.playing.get_untracked();
+    // When the reader pauses, flush the pending line.
+    let held = if playing { None } else { announcer.speech_queue.take().pending_line };
+    if new.branch == old.branch && (is < was || (is == was && !fresh)) {
+        // A lab that pauses itself rewinds a little, to the exact moment.
+        if let Some((_, line, _)) = held {
+            state.feedback.announcement.set(line);
         }
+        return;
+    }
+    announce_violation(state, old, new);
+    // The chunk that describes events may still be loading.
+    if last.is_some_and(|last| last.text.is_empty()) {
+        return;
+    }
+    let line = if playing {
+        announcer.speech_queue.borrow_mut().enqueue_and_take_due(
+            &new.view,
+            most_important_event(old, new),
+            is >= new.end,
+        )
+    } else {
+        let happened = state.with_run(|run| describe_events_at(run, is));
+        match (held, happened) {
+            (Some((_, held, _)), Some(happened)) => Some([&held, "; ", &happened].concat()),
+            (_, happened) => happened,
+        }
+    };
+    if let Some(line) = line {
+        state.feedback.announcement.set(line);
+    }
+}
+
+fn announce_violation(state: &LabState, old: &Snapshot, new: &Snapshot) {
+    let is_broken = |snapshot: &Snapshot| snapshot.view.invariants.iter().any(|it| it.violation.is_some());
+    let fresh = |p: &&model::view::InvariantView| {
+        p.violation.is_some() && !old.view.invariants.iter().any(|o| o.name == p.name && o.violation.is_some())
+    };
+    if let Some(promise) = new.view.invariants.iter().find(fresh)
+        && let Some(breach) = &promise.violation
+    {
+        state.feedback.alert.set(["The promise “", promise.name, "” is broken: ", &breach.description, "."].concat());
+    } else if is_broken(old) && !is_broken(new) {
+        state.feedback.alert.set(String::new());
     }
 }
 
@@ -275,8 +275,8 @@ pub(crate) fn add_visibility_listeners(handle: &LabHandle) -> Vec<Listener> {
 
 fn sync_log_visibility(handle: &LabHandle, printed: bool) {
     let read = printed || handle.figure.query_selector("details.alt[open]").is_ok_and(|words| words.is_some());
-    if read != (handle.state.log_line_count.get_untracked() > 0) {
-        handle.state.log_line_count.set(if read { LOG_LINES_PER_PAGE } else { 0 });
+    if read != (handle.state.details.log_line_count.get_untracked() > 0) {
+        handle.state.details.log_line_count.set(if read { LOG_LINES_PER_PAGE } else { 0 });
     }
 }
 
@@ -287,7 +287,7 @@ mod tests {
     #[test]
     fn spare_machines_are_described_only_as_not_in_use() {
         let state = crate::lab::fixture::course_lab("the-autoscaler");
-        state.log_line_count.set(1);
+        state.details.log_line_count.set(1);
         state.seek(model::testing::ms(100));
         let text = render_state_description(&state).0;
         let lines: Vec<_> = text.split("<li>").filter(|line| line.contains('Z')).collect();

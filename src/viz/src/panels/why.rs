@@ -2,13 +2,13 @@
 
 use maud::{Markup, html};
 use model::view::{CauseStep, EventKind};
+use pictures::words;
 use reactive_graph::prelude::*;
 use sim::EventId;
 
 use crate::dom::sight;
+use crate::figure::handle::LabHandle;
 use crate::lab::state::LabState;
-use crate::stage::handle::LabHandle;
-use crate::stage::words;
 
 fn render_cause_item(state: &LabState, step: &CauseStep, names: &[String]) -> Markup {
     let e = &step.event;
@@ -27,7 +27,7 @@ fn render_cause_item(state: &LabState, step: &CauseStep, names: &[String]) -> Ma
 
 /// Draws a few causes under the sentence that they explain.
 pub(crate) fn render_short_answer(state: &LabState) -> Markup {
-    let Some(id) = state.why_event.get() else { return html! {} };
+    let Some(id) = state.focus.why_event.get() else { return html! {} };
     let snapshot = state.snapshot.get();
     let names = &words::process_names(&snapshot.view);
     // Shown in reverse, so causes come first.
@@ -53,9 +53,9 @@ pub(crate) fn render_short_answer(state: &LabState) -> Markup {
 /// Shows the short answer about an event, or hides it if it is shown.
 pub(crate) fn toggle_short_answer(handle: &LabHandle, event: EventId) {
     let state = &handle.state;
-    let opens = state.why_event.get_untracked() != Some(event);
-    state.playing.set(false);
-    state.why_event.set(opens.then_some(event));
+    let opens = state.focus.why_event.get_untracked() != Some(event);
+    state.playback.playing.set(false);
+    state.focus.why_event.set(opens.then_some(event));
     if opens {
         sight::show_with_picture(&handle.figure, ".now");
     }

@@ -1,21 +1,21 @@
 //! The hints on the map for first-time readers.
 
 use maud::Markup;
+use pictures::canvas::{Anchor, AnchorMemory, Canvas, Label, Point, TextStyle, Wording, point};
+use pictures::layout::Layout;
+use pictures::number::Coord;
+use pictures::viewport::Viewport;
 
 use super::map;
-use crate::canvas::{Anchor, AnchorMemory, Canvas, Label, Point, TextStyle, Wording, point};
-use crate::dom::number::Coord;
 use crate::lab::state::LabState;
-use crate::lab::viewport::Viewport;
-use crate::stage::layout::Scene;
 
 /// Draws each hint that has room, with a line to where it can be tried.
 pub fn draw_usage_hints(state: &LabState, frame: Viewport) -> Markup {
     if frame.is_narrow() { Markup::default() } else { map::draw_over_stage(state, frame, "only-wide", &draw_hints) }
 }
 
-fn draw_hints(scene: &Scene, canvas: &mut Canvas) {
-    let [first, _, _, fourth, fifth, ..] = scene.positions[..] else { return };
+fn draw_hints(layout: &Layout, canvas: &mut Canvas) {
+    let [first, _, _, fourth, fifth, ..] = layout.positions[..] else { return };
     let link = first.lerp(fifth, 0.5);
     let (cutting, moving) = (point(link.x - 6.0, link.y + 48.0), point(fourth.x + 58.0, fourth.y - 86.0));
     canvas.label(hint(["drag across links", "to cut them"], point(cutting.x - 44.0, cutting.y + 20.0)));

@@ -3,24 +3,25 @@
 use std::fmt::Write as _;
 
 use labs::Size;
+use pictures::canvas::audit::audit;
+use pictures::stage::Picture;
+use pictures::testing::save_sheet;
+use pictures::viewport::{LayoutKind, Viewport};
 use sim::{Action, ProcessId, Span, Time};
 
 use super::hints::draw_usage_hints;
 use super::map::{self, Map};
 use super::places::Places;
-use crate::canvas::audit::audit;
 use crate::lab::fixture::{two_leaders_lab, unscripted_lab};
 use crate::lab::state::LabState;
-use crate::lab::viewport::{Layout, Viewport};
-use crate::ssr::layout_test::{save_sheet, shortened_names};
-use crate::stage::picture::Picture;
+use crate::ssr::layout_test::shortened_names;
 
 const VIEWPORTS: [Viewport; 5] = [
     Viewport::MAP,
-    Viewport::MAP.with_layout(Layout::Map, 560, 300),
+    Viewport::MAP.with_layout(LayoutKind::Map, 560, 300),
     Viewport::MAP_NARROW,
-    Viewport::MAP_NARROW.with_layout(Layout::Map, 354, 260),
-    Viewport::MAP_NARROW.with_layout(Layout::Map, 324, 300),
+    Viewport::MAP_NARROW.with_layout(LayoutKind::Map, 354, 260),
+    Viewport::MAP_NARROW.with_layout(LayoutKind::Map, 324, 300),
 ];
 
 /// Starts a cluster with one client, and shows it as a map.
@@ -52,7 +53,7 @@ fn the_map_is_legible_at_every_size() {
             for frame in VIEWPORTS {
                 let (markup, mut faults) = audit(|| {
                     let overlay = map::draw_overlay(&state, &state.lab().scenario, frame, Some(ProcessId(0)), "");
-                    Picture::of(&state, frame, None).draw_svg("").0 + &overlay.0
+                    Picture::of(&state.facts(), frame, None).draw_svg("").0 + &overlay.0
                 });
                 let wanted = (1..=count).map(|nth| format!("\"delay-{nth}\""));
                 let wanted = wanted.chain(["\"scale\"".to_owned()]).filter(|_| count <= 5 && !has_faults);

@@ -3,16 +3,16 @@
 use core::cell::RefCell;
 
 use maud::{Markup, html};
+use pictures::canvas::{Anchor, AnchorMemory, Canvas, Label, Point, Priority, Rect, TextStyle, point};
+use pictures::layout::{LINK_END_RADIUS, LabelSide, Layout, MAP_ARRANGEMENT};
+use pictures::number::Coord;
+use pictures::stage::{DrawnItems, Picture};
+use pictures::viewport::{LayoutKind, Viewport};
 use registry::Scenario;
 use sim::{ProcessId, Span};
 
 use super::places::{self, DISTANCE_STEP, GridPoint, MAP_CENTRE, Places};
-use crate::canvas::{Anchor, AnchorMemory, Canvas, Label, Point, Priority, Rect, TextStyle, point};
-use crate::dom::number::Coord;
 use crate::lab::state::LabState;
-use crate::lab::viewport::{Layout, Viewport};
-use crate::stage::layout::{LINK_END_RADIUS, LabelSide, MAP_ARRANGEMENT, Scene};
-use crate::stage::picture::{DrawnItems, Picture};
 
 /// A client's radius, for spacing.
 const CLIENT_RADIUS: f32 = 16.0;
@@ -46,7 +46,8 @@ pub fn current() -> Option<Map> {
 }
 
 fn place_processes_and_labels(frame: Viewport, at: &mut [Point], beside: &mut [LabelSide]) {
-    let Some(map) = current().filter(|map| frame.layout == Layout::Map && map.node_count == beside.len()) else {
+    let Some(map) = current().filter(|map| frame.layout_kind == LayoutKind::Map && map.node_count == beside.len())
+    else {
         return;
     };
     let fit = map.transform_to_fit(frame);
@@ -102,11 +103,11 @@ impl Map {
         Self { places, node_count: scenario.nodes.len(), frozen_transform: None }
     }
 
-    /// Returns a frozen map with a scene's positions, or `None` if it has too many nodes.
-    pub fn from_scene(scene: &Scene, scenario: &Scenario) -> Option<Self> {
-        let fit = MapTransform::unscaled(scene.viewport);
+    /// Returns a frozen map with a layout's positions, or `None` if it has too many nodes.
+    pub fn from_layout(layout: &Layout, scenario: &Scenario) -> Option<Self> {
+        let fit = MapTransform::unscaled(layout.viewport);
         let spots: Vec<GridPoint> =
-            scene.positions.iter().take(places::placed_count(scenario)).map(|at| fit.to_map_point(*at)).collect();
+            layout.positions.iter().take(places::placed_count(scenario)).map(|at| fit.to_map_point(*at)).collect();
         (!spots.is_empty())
             .then(|| Self { frozen_transform: Some(fit), ..Self::of(Places::from_points(scenario, spots), scenario) })
     }
@@ -207,14 +208,14 @@ pub fn draw_overlay(
     about: Option<ProcessId>,
     which: &str,
 ) -> Markup {
-    draw_over_stage(state, frame, which, &|scene, canvas| {
+    draw_over_stage(state, frame, which, &|layout, canvas| {
         if let Some(map) = current().filter(|map| map.frozen_transform.is_some() || map.places.matches_delays(scenario))
         {
             draw_scale_bar(&map, frame, canvas);
         }
         let Some(from) = about.filter(|from| from.index() < places::placed_count(scenario)) else { return };
         for (to, delay) in link_delays_from(scenario, from) {
-            let along = |part| scene.point_on_link(from, to, part);
+            let along = |part| layout.point_on_link(from, to, part);
             // The stage draws only a client's link to the node that it is using.
             if from.max(to).index() >= scenario.nodes.len() {
                 canvas.line("map-guide", along(0.0), along(1.0));
@@ -223,7 +224,7 @@ pub fn draw_overlay(
             for part in [0.68, 0.85, 0.5, 0.3] {
                 label = label.at(Anchor::middle(along(part)));
             }
-            let far_end = Rect::around(scene.position(to), scene.timer_radius(), scene.timer_radius());
+            let far_end = Rect::around(layout.position(to), layout.timer_radius(), layout.timer_radius());
             let label = label.around(Rect::around(along(0.5), 0.0, 0.0)).around(far_end);
             canvas.label(label.priority(Priority::High).data(format!("delay-{}", to.0)));
         }
@@ -235,13 +236,13 @@ pub(crate) fn draw_over_stage(
     state: &LabState,
     frame: Viewport,
     which: &str,
-    draw: &dyn Fn(&Scene, &mut Canvas),
+    draw: &dyn Fn(&Layout, &mut Canvas),
 ) -> Markup {
     let (picture, mut memory) = reactive_graph::graph::untrack(|| {
-        (Picture::of(state, frame, None), state.anchor_memory("stage").borrow().clone())
+        (Picture::of(&state.facts(), frame, None), state.facts().anchor_memory("stage").borrow().clone())
     });
     let mut canvas = DrawnItems::of(&picture, &DrawnItems::default(), &mut memory).overlay_canvas(&picture);
-    draw(&picture.scene, &mut canvas);
+    draw(&picture.layout, &mut canvas);
     html! {
         svg.map-svg.(which) viewBox={ "0 0 " (Coord(canvas.width)) " " (Coord(canvas.height)) } aria-hidden="true" translate="no" {
             (canvas.finish(&mut AnchorMemory::default()))

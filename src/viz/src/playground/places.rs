@@ -6,12 +6,11 @@
 use core::f32::consts::PI;
 use core::fmt;
 
+use pictures::canvas::{Point, point};
+use pictures::layout::DETAILED_NODES_MAX;
+use pictures::number::sin_cos;
 use registry::Scenario;
 use sim::{Latency, LinkOverride, ProcessId, Span};
-
-use crate::canvas::{Point, point};
-use crate::dom::number::sin_cos;
-use crate::stage::layout::DETAILED_NODES_MAX;
 
 /// The largest coordinate on both axes; the smallest is 0.
 const COORDINATE_MAX: u16 = 2_000;

@@ -2,6 +2,9 @@
 
 use labs::Lab;
 use maud::{Markup, html};
+use pictures::layout::MAP_ARRANGEMENT;
+use pictures::stage::viewports;
+use pictures::viewport::Viewport;
 use registry::Scenario;
 use sim::Time;
 
@@ -12,12 +15,9 @@ use super::presentation::{self, PLAYGROUND_LAB_ID};
 use super::sentence::Sentence;
 use crate::dom::icon::icon;
 use crate::lab::state::LabState;
-use crate::lab::viewport::Viewport;
 use crate::ssr::poster::POSTER_HOOKS;
 use crate::ssr::rows::{STAGE_OVERLAY_PART, render_figure_body};
 use crate::ssr::skeleton;
-use crate::stage::layout::MAP_ARRANGEMENT;
-use crate::stage::picture::viewports;
 
 /// A protocol's default lab in the playground.
 #[derive(Clone, Debug)]
@@ -57,7 +57,7 @@ pub fn render_playground_poster(starts: &[ProtocolPreset], scenario: &Scenario, 
     let mut state = LabState::new(lab, run);
     state.set_lesson_text(lesson_text);
     state.hooks.set(Some(&POSTER_HOOKS));
-    crate::stage::illustration::ILLUSTRATE.set(Some(crate::stage::scenes::draw_scene));
+    pictures::illustration::ILLUSTRATE.set(Some(pictures::scenes::draw_scene));
     let ring = Places::on_ring(scenario).filter(|ring| ring.matches_delays(scenario));
     map::set_current(ring.map(|ring| Map::of(ring, scenario)));
     let rows = render_figure_body(&state, render_poster_part, "", "");
@@ -78,7 +78,7 @@ fn render_poster_part(state: &LabState, part: &str) -> Markup {
     }
     let scenario = &state.lab().scenario;
     html! {
-        div.map-over data-map { @for (frame, which) in viewports(state) { (map::draw_overlay(state, scenario, frame, None, which)) } }
+        div.map-over data-map { @for (frame, which) in viewports(&state.facts()) { (map::draw_overlay(state, scenario, frame, None, which)) } }
         @if map::current().is_some() { div.map-over.needs-script data-hints { (draw_usage_hints(state, Viewport::MAP)) } }
     }
 }

@@ -1,15 +1,14 @@
 //! Chooses the lab and the drawings for a scenario. An encoded run holds no lesson text, so both are derived from the
 //! scenario and its protocol's preset.
 
-use labs::{Drawing, Holdings, LessonText, Stake};
-use labs::{Lab, Size};
+use labs::{Drawing, Holdings, Lab, LessonText, Size, Stake};
 use model::view::Summary;
 use model::view::scene::SceneKind;
+use pictures::stage::fits_rows;
 use registry::{Run, Scenario};
-use sim::{Action, Initiator, Time};
+use sim::{Action, Initiator, Span, Time};
 
 use super::sentence::Sentence;
-use crate::stage::picture::fits_rows;
 
 /// The id of the playground's lab, in links.
 pub(crate) const PLAYGROUND_LAB_ID: &str = "playground";
@@ -66,4 +65,22 @@ fn sole_requested_key(scenario: &Scenario) -> Option<String> {
         });
     let first = keys.next()?;
     (is_quiet(scenario) && keys.all(|key| key == first)).then(|| first.to_owned())
+}
+
+/// Returns where the playback that opens a run stops: at the last response that a client gets in its first seconds.
+pub fn intro_end(scenario: &Scenario, now: Time, slowdown: u32) -> Time {
+    /// How long the playground plays by itself at most, in µs of real time.
+    const INTRO_US: u64 = 4_800_000;
+    let end = now + Span(INTRO_US.checked_div(slowdown.into()).unwrap_or(5 * INTRO_US));
+    let asks = |act: &sim::Scheduled<_>| matches!(act.action, Action::Request { .. });
+    let mut answered = None;
+    if scenario.protocol.has_kv_clients()
+        && (scenario.script.iter().any(asks) || scenario.clients.iter().any(|client| client.op_interval.is_some()))
+    {
+        let mut ahead = scenario.start_unchecked();
+        ahead.seek(end);
+        answered =
+            ahead.op_history().into_iter().filter_map(|record| Some(record.completion?.0)).filter(|at| *at > now).max();
+    }
+    answered.unwrap_or(end)
 }

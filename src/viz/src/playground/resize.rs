@@ -11,6 +11,8 @@ use model::settings::{FieldRef, Table, entries};
 use registry::Scenario;
 use sim::{Action, MessageSelector, ProcessId, Span, Target};
 
+use super::places::{self, Places};
+
 /// A scenario with another number of nodes.
 pub struct ResizedScenario {
     /// The new scenario.
@@ -19,6 +21,38 @@ pub struct ResizedScenario {
     pub old_ids: Vec<Option<usize>>,
     /// The number of actions dropped because their process or message is gone.
     pub dropped_actions: usize,
+}
+
+impl ResizedScenario {
+    /// Returns the places of the new processes, and gives the links their delays, if there are few enough for a map.
+    ///
+    /// `shown` is the map of the `old` scenario, and `default` is the protocol's own scenario. A ring is laid out again if
+    /// it `may_move`; otherwise the old processes stay where they are.
+    pub fn lay_out(
+        &mut self,
+        old: &Scenario,
+        shown: Option<Places>,
+        default: &Scenario,
+        may_move: bool,
+    ) -> Option<Places> {
+        let scenario = &mut self.scenario;
+        let own = shown.filter(|places| places.matches_delays(old));
+        let was_crowd = places::placed_count(old) == 0 && old.network.links.is_empty();
+        let places = match &own {
+            Some(own) if !may_move || Places::on_ring(old).as_ref() != Some(own) => {
+                own.resized(scenario, |nth| self.old_ids[nth])
+            }
+            Some(_) => Places::on_ring(scenario),
+            None => Places::on_ring(scenario).filter(|_| was_crowd && !default.network.links.is_empty()),
+        };
+        if own.is_some() {
+            places::reset_link_latencies(scenario);
+        }
+        if let Some(places) = &places {
+            places.apply_delays(scenario);
+        }
+        places
+    }
 }
 
 /// Resizes a scenario to `count` nodes, or returns why it can't.

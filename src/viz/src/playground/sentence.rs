@@ -8,13 +8,13 @@ use model::dials;
 use model::op::OpKind;
 use model::settings::{Dial, FieldRef, Setting, Table, entries};
 use model::words::{capitalize, spell_number};
+use pictures::layout::DETAILED_NODES_MAX;
 use registry::Scenario;
 use sim::{Action, Latency, ProcessId, Span};
 
 use super::places::{self, Places};
 use super::resize::with_node_count;
 use crate::forms::setting::value_text;
-use crate::stage::layout::DETAILED_NODES_MAX;
 
 /// The largest number that the playground writes as a word.
 pub const SPELLED_MAX: usize = 10;

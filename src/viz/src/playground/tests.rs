@@ -4,6 +4,10 @@ use labs::{Lab, Size};
 use model::op::{Admin, Op, OpKind};
 use model::scenario::Scheduled;
 use model::{dials, settings};
+use pictures::canvas::{Point, point};
+use pictures::layout::{Layout, RING_RADIUS};
+use pictures::snapshot::{Snapshot, SnapshotRequest};
+use pictures::viewport::Viewport;
 use registry::{ProtocolConfig, Scenario, random};
 use sim::{Action, Initiator, Latency, LinkOverride, ProcessId, Share, Span, Target, Time};
 
@@ -11,11 +15,7 @@ use super::map::{self, Map};
 use super::places::{self, Places};
 use super::resize::{with_client_count, with_node_count, with_spare_server};
 use super::sentence::Sentence;
-use crate::canvas::{Point, point};
 use crate::lab::fixture;
-use crate::lab::snapshot::{Snapshot, SnapshotRequest};
-use crate::lab::viewport::Viewport;
-use crate::stage::layout::{RING_RADIUS, Scene};
 
 const A: ProcessId = ProcessId(0);
 const B: ProcessId = ProcessId(1);
@@ -105,7 +105,7 @@ fn a_link_that_loses_messages_still_does_when_a_node_is_moved() {
 /// Where everything is drawn on a map.
 fn drawn(map: &Map, scenario: &Scenario, frame: Viewport) -> Vec<Point> {
     map::set_current(Some(map.clone()));
-    Scene::of(&scenario.start().unwrap().brief_view(), frame).positions
+    Layout::of(&scenario.start().unwrap().brief_view(), frame).positions
 }
 
 #[test]
@@ -147,9 +147,9 @@ fn a_lab_becomes_a_map_without_anything_moving() {
     let scenario = fixture::two_leaders_lab(Size::Small).scenario;
     for frame in [Viewport::MAP, Viewport::MAP_NARROW] {
         map::set_current(None);
-        let scene = Scene::of(&scenario.start().unwrap().brief_view(), frame);
-        let after = drawn(&Map::from_scene(&scene, &scenario).unwrap(), &scenario, frame);
-        assert!(scene.positions.iter().zip(after).all(|(before, after)| before.distance(after) < 1.0), "{frame:?}");
+        let layout = Layout::of(&scenario.start().unwrap().brief_view(), frame);
+        let after = drawn(&Map::from_layout(&layout, &scenario).unwrap(), &scenario, frame);
+        assert!(layout.positions.iter().zip(after).all(|(before, after)| before.distance(after) < 1.0), "{frame:?}");
     }
 }
 
@@ -278,4 +278,29 @@ fn a_spare_server_changes_nothing_until_the_leader_adds_it() {
     let after = Snapshot::of(&run, SnapshotRequest::default(), None);
     assert!(after.is_voter(spare));
     assert!(after.node(spare).unwrap().log.commit_index > before.leader().unwrap().log.commit_index);
+}
+
+#[test]
+fn a_ring_is_laid_out_again_for_a_new_server_unless_the_others_have_to_stay() {
+    let mut old = fixture::two_leaders_lab(Size::Small).scenario;
+    let ring = Places::on_ring(&old).unwrap();
+    ring.apply_delays(&mut old);
+    for may_move in [true, false] {
+        let mut resized = with_node_count(&old, 6).unwrap();
+        let places = resized.lay_out(&old, Some(ring.clone()), &old, may_move).unwrap();
+        assert!(places.matches_delays(&resized.scenario));
+        assert_eq!(Some(&places) == Places::on_ring(&resized.scenario).as_ref(), may_move);
+    }
+}
+
+#[test]
+fn the_intro_stops_at_a_response_if_there_is_one() {
+    let mut scenario = fixture::two_leaders_lab(Size::Small).scenario;
+    let end = super::presentation::intro_end(&scenario, Time::ZERO, 4);
+    let mut run = scenario.start().unwrap();
+    run.seek(Time(1_200_000));
+    assert_eq!(run.op_history().iter().filter_map(|record| Some(record.completion.as_ref()?.0)).max(), Some(end));
+
+    scenario.clients.iter_mut().for_each(|client| client.op_interval = None);
+    assert_eq!(super::presentation::intro_end(&scenario, Time::ZERO, 4), Time(1_200_000));
 }

@@ -2,6 +2,9 @@
 
 #[cfg(test)]
 #[cfg(feature = "ssr")]
+mod key_test;
+#[cfg(test)]
+#[cfg(feature = "ssr")]
 pub(crate) mod layout_test;
 #[cfg(feature = "ssr")]
 pub(crate) mod poster;

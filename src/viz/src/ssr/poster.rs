@@ -1,18 +1,16 @@
 //! The static figure, shown before any script runs and in print. It is rendered natively by the same code as the live
 //! lab.
 
-use labs::Lab;
-use labs::LessonText;
+use labs::{Lab, LessonText};
 use maud::{Markup, html};
+use pictures::scenes::ring::queues;
+use pictures::viewport::Viewport;
+use pictures::{illustration, key, scenes, stage, words};
 use registry::Run;
 use sim::Time;
 
 use crate::lab::state::{ControlHooks, LabState};
-use crate::lab::viewport::Viewport;
 use crate::ssr::skeleton::{LessonMarkup, figure_class, render_figure_content};
-use crate::stage::scenes;
-use crate::stage::scenes::ring::queues;
-use crate::stage::{illustration, key, picture as stage, words};
 
 /// A poster's hooks, which announce nothing.
 pub(crate) static POSTER_HOOKS: ControlHooks = ControlHooks::with_announcer(|_, _, _| {});
@@ -32,7 +30,12 @@ pub fn render_poster(lab: &Lab, lesson_text: &LessonText, run: &mut Run, inserts
     };
     illustration::ILLUSTRATE.set(Some(scenes::draw_scene));
     let state = start();
-    key::expect_entries(&state, &key::find_expected_entries(&start()));
+    let visitor = start();
+    let moments = lesson_text.sentences.iter().map(|sentence| {
+        visitor.seek(sentence.at);
+        visitor.facts()
+    });
+    key::expect_entries(&state.facts(), &key::find_expected_entries(moments));
     let inside = render_figure_content(&state, inserts).into_string();
     let code = labs::encode_lab(&Lab { caption: String::new(), ..lab.clone() });
     let lesson_text = labs::encode_lesson_text(lesson_text);
@@ -49,7 +52,7 @@ pub fn render_still(lab: &Lab, lesson_text: &LessonText, mut run: Run, at: Time)
     let mut state = LabState::new(Lab { poster: at, ..lab.clone() }, run);
     state.set_lesson_text(lesson_text.clone());
     illustration::ILLUSTRATE.set(Some(scenes::draw_scene));
-    let picture = stage::Picture::of(&state, stage::narrow_viewport(&state), None);
+    let picture = stage::Picture::of(&state.facts(), stage::narrow_viewport(&state.facts()), None);
     html! {
         figure.still {
             (stage::draw_as_image(&picture))
@@ -72,9 +75,10 @@ pub fn stage_svg_and_description(lab: &Lab, run: &mut Run) -> (String, String) {
 
 #[cfg(test)]
 mod tests {
+    use labs::Size;
+
     use super::*;
     use crate::lab::fixture::two_leaders_lab;
-    use labs::Size;
 
     const SIZES: [Size; 2] = [Size::Small, Size::Hero];
 

@@ -1,17 +1,17 @@
 //! The layout of the rows below a lab's header. A poster prerenders each part, while the playground, which creates labs
 //! in the browser, leaves them to the live lab.
 
-use labs::Holdings;
-use labs::{Control, Lab, Size};
+use labs::{Control, Holdings, Lab, Size};
 use maud::{Markup, PreEscaped, html};
 use model::view::scene::SceneKind;
+use pictures::key::expected_entries;
+use pictures::stage::{has_strip, wide_viewport};
+use pictures::{illustration, words};
 use reactive_graph::prelude::*;
 
 use crate::dom::icon::icon;
+use crate::figure::transport;
 use crate::lab::state::LabState;
-use crate::stage::key::expected_entries;
-use crate::stage::picture::{has_strip, wide_viewport};
-use crate::stage::{illustration, transport, words};
 
 /// Draws a part's initial content, given its name.
 pub(crate) type DrawPart = fn(&LabState, &str) -> Markup;
@@ -49,7 +49,7 @@ fn has_load_in_scene(state: &LabState) -> bool {
 /// Renders the picture, with its legend and business figures.
 pub(super) fn render_stage(state: &LabState, draw: DrawPart) -> Markup {
     let stake = &state.lesson_text.stake;
-    let works = !stake.has_scene() && !state.server_requests().is_empty();
+    let works = !stake.has_scene() && !state.with_run(|run| run.server_requests().is_empty());
     html! {
         div.stage.has-scene[stake.has_scene()].has-table[matches!(stake.holdings, Some(Holdings::Rows | Holdings::Scene(_)))] data-scene-chunk=[stake.scene_chunk()] {
             div.stage-stack {
@@ -73,14 +73,15 @@ fn render_legend(state: &LabState, draw: DrawPart) -> Markup {
     let part = if state.lesson_text.stake.has_scene() { "scene-key" } else { "key" };
     html! {
         p.stage-key.is-marks {
-            span data-part=(part) data-expected=(expected_entries(state)) { (draw(state, part)) }
+            span data-part=(part) data-expected=(expected_entries(&state.facts())) { (draw(state, part)) }
         }
     }
 }
 
 pub(super) fn render_playback_row(state: &LabState, draw: DrawPart) -> Markup {
     // Under a picture with a time axis, a ruler would be a second axis on another scale.
-    let is_plain = illustration::of(state, wide_viewport(state)).is_some_and(|scene| scene.has_time_axis);
+    let is_plain =
+        illustration::of(&state.facts(), wide_viewport(&state.facts())).is_some_and(|scene| scene.has_time_axis);
     html! {
         div.play {
             button.btn.is-play type="button" data-do="play" aria-label="Play" data-name-on="Pause" data-name-off="Play" disabled {

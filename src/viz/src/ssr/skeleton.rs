@@ -1,19 +1,20 @@
 //! A lab's prerendered markup, in five rows: the picture, one sentence, Play with the timeline, a few controls, and the
-//! button for the details. It is rendered once, natively; the live lab updates its parts ([`crate::stage::parts`]) and
+//! button for the details. It is rendered once, natively; the live lab updates its parts ([`crate::figure::parts`]) and
 //! button states ([`crate::live::buttons`]).
 
 use labs::{Lab, Size};
 use maud::{Markup, PreEscaped, html};
+use pictures::{key, scenes, stage, stakes, words};
 
 use crate::dom::icon::icon;
+use crate::figure::parts::render_live_region;
+use crate::figure::{timeline, transport};
 use crate::lab::state::LabState;
 use crate::panels::{curves, drawings, share_link, text_view};
 use crate::ssr::rows::{
     STAGE_OVERLAY_PART, render_default_controls, render_details_placeholder, render_figure_body, render_live_regions,
     render_playback_row, render_stage, render_wake_button,
 };
-use crate::stage::parts::render_live_region;
-use crate::stage::{key, picture, scenes, stakes, timeline, transport, words};
 
 /// Returns the figure's CSS classes.
 pub(crate) fn figure_class(state: &LabState) -> &'static str {
@@ -46,16 +47,16 @@ pub(crate) fn render_part(state: &LabState, part: &str) -> Markup {
     match part {
         "now" => transport::render_status_line(state),
         "curves" => curves::render_small_charts(state),
-        "stage" => picture::draw_stage(state),
-        "key" => key::render_legend(state),
-        "scene-key" => key::render_scene_legend(state),
-        "figures" => scenes::render_scene_statistics(state),
-        "work" => picture::draw_request_queues(state),
+        "stage" => stage::draw_stage(&state.facts()),
+        "key" => key::render_legend(&state.facts()),
+        "scene-key" => key::render_scene_legend(&state.facts()),
+        "figures" => scenes::render_scene_statistics(&state.facts()),
+        "work" => stage::draw_request_queues(&state.facts()),
         "strip" => drawings::render_strip_below_picture(state),
-        "stakes" => stakes::render_business_impact(state),
-        "line" => timeline::line::draw_static_timeline(state),
-        "acts" => timeline::line::draw_actions_layer(state),
-        "playhead" => timeline::line::draw_playhead(state),
+        "stakes" => stakes::render_business_impact(&state.facts()),
+        "line" => timeline::draw_static_timeline(state),
+        "acts" => timeline::draw_actions_layer(state),
+        "playhead" => timeline::draw_playhead(state),
         "words" => text_view::render_state_description(state),
         STAGE_OVERLAY_PART if state.has_invitation() => render_invitation(state.lab()),
         "heard" => render_live_region(state),

@@ -10,17 +10,19 @@ mod tests;
 use std::path::PathBuf;
 use std::time::{Duration, Instant};
 
+use attacks::{AttackedLab, DeclaredPromise};
 use check::hunt::{FailingRun, FaultMix, HuntOutcome, ScheduleParams};
 use course::problem::suggest;
 use labs::Lab;
-use labs::attack::{DeclaredPromise, Target};
 use registry::Scenario;
 
 use super::arguments::{load_lab, load_lab_with_lesson_text};
 use crate::error::CliError;
 use crate::output;
-pub(super) use options::Options;
+
 use report::ProgressLine;
+
+pub(super) use options::Options;
 
 /// Fails if a promise is broken.
 pub(super) fn run(options: &Options) -> Result<(), CliError> {
@@ -40,7 +42,7 @@ fn run_attack(options: &Options) -> Result<(), CliError> {
     let (lab, lesson_text) = load_lab_with_lesson_text(&options.lab)?;
     validate_consistency(&lab, options)?;
     let target =
-        Target { scenario: lab.scenario.clone(), declared_promise: DeclaredPromise::decode(&lesson_text.attack) };
+        AttackedLab { scenario: lab.scenario.clone(), declared_promise: DeclaredPromise::decode(&lesson_text.attack) };
     target.validate().map_err(|error| CliError::in_lab(&lab, &error))?;
 
     let attack_settings = target.hunt_options(&target.default_plan());
@@ -85,7 +87,7 @@ fn save_and_fail(run_name: &str, failure: &FailingRun, elapsed: Duration, option
     Err(CliError(format!("a promise was broken; replay the run with `cutset run {}`", path.display())))
 }
 
-fn print_checked_promises(target: &Target, options: &Options) {
+fn print_checked_promises(target: &AttackedLab, options: &Options) {
     let promise = target.promise();
     let checked: Vec<_> = promise.checked.into_iter().chain(options.consistency_promise()).collect();
     output::println(format_args!("Checked: {}", checked.join("; ")));

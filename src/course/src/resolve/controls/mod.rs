@@ -10,8 +10,10 @@ use super::{attack, history};
 use crate::parse::control::ControlKind;
 use crate::problem::Namespace;
 use crate::types::{AttackClaim, HistoryBlock, LabBlock};
-pub(super) use control::Control;
+
 use control::{button, wrap};
+
+pub(super) use control::Control;
 
 /// The sheets that `open:` can open: the name in a lesson, and the name on the page.
 const SHEETS: [(&str, &str); 4] =
@@ -32,7 +34,7 @@ pub(super) fn render_in_prose(
         return render_for_lab(&control, block);
     }
     let attack = attack::resolve(control.arguments, block)?;
-    let button = button("attack", &labs::attack::encode_message(&attack.preset), "", &control.label);
+    let button = button("attack", &attacks::encode_message(&attack.preset), "", &control.label);
     attacks.push(attack);
     Some(wrap(id.text, "", &button))
 }

@@ -1,7 +1,7 @@
 //! Resolves a lab's `[promise]`: the property that an attack on the lab tries to break.
 
+use attacks::{AttackOptions, DeclaredPromise};
 use check::hunt::{LabPromise, Promise};
-use labs::attack::{DeclaredPromise, Plan};
 use labs::{AttackMode, SENTENCE_CHARS_MAX};
 use model::Op;
 use registry::Scenario;
@@ -39,10 +39,10 @@ pub(super) fn resolve_attack(parsed: &ParsedLab<'_>, scenario: &Scenario, scope:
     }
     let faults = match &spec.faults {
         Some(names) => names.iter().filter_map(|name| parse_fault_group(toml.field(name))).collect(),
-        None => Plan::default().faults,
+        None => AttackOptions::default().faults,
     };
     let declared = DeclaredPromise { promise, faults, toml: parsed.promise_toml().unwrap_or_default() };
-    AttackMode::Promise(labs::attack::encode_message(&declared))
+    AttackMode::Promise(attacks::encode_message(&declared))
 }
 
 fn resolve_promise(spec: &PromiseSpec, toml: Snippet<'_>, scope: &LabScope) -> Promise {

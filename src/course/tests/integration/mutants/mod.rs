@@ -5,11 +5,12 @@ mod operators;
 
 use std::collections::BTreeMap;
 
+use attacks::Outcome;
 use course::repair::Repair;
-use labs::attack::Outcome;
 use registry::scripts::Stage;
 
 use crate::common::COURSE;
+
 use operators::Mutant;
 
 /// Returns the mutants of all solutions. Each name starts with the repair's id.

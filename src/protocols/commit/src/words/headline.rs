@@ -10,11 +10,11 @@ use super::describe_payment;
 use crate::current_state::current_monitor;
 use crate::{Authority, Commit, LocalState, Note, Violation};
 
-type Scene<'a> = NarrationContext<'a, Commit>;
+type Context<'a> = NarrationContext<'a, Commit>;
 
 impl Narrate for Commit {
-    fn narrate_note(scene: &Scene<'_>, event: &Event<Self>, note: &Note) -> Option<Narration> {
-        let me = scene.name(event.process?);
+    fn narrate_note(context: &Context<'_>, event: &Event<Self>, note: &Note) -> Option<Narration> {
+        let me = context.name(event.process?);
         let it = note.payment().map(describe_payment).unwrap_or_default();
         match *note {
             Note::RoleChanged(Role::Leader, 2..) => {
@@ -45,18 +45,18 @@ impl Narrate for Commit {
         }
     }
 
-    fn narrate_violation(scene: &Scene<'_>, _at: Time, violation: &Violation) -> String {
-        Self::describe_violation(scene.names, violation) + "."
+    fn narrate_violation(context: &Context<'_>, _at: Time, violation: &Violation) -> String {
+        Self::describe_violation(context.names, violation) + "."
     }
 
     /// The servers' notes have already told what became of a payment.
-    fn narrate_completion(scene: &Scene<'_>, event: &Event<Self>, end: &CompletedOp<'_>) -> Option<Narration> {
+    fn narrate_completion(context: &Context<'_>, event: &Event<Self>, end: &CompletedOp<'_>) -> Option<Narration> {
         let is_told = matches!(end.outcome, Outcome::Written | Outcome::ConditionFailed(_));
-        if is_told { None } else { narrate_completion(scene, event, end) }
+        if is_told { None } else { narrate_completion(context, event, end) }
     }
 
-    fn summarize(scene: &Scene<'_>, world: &World<Self>, headline: &Headline, is_stale: bool) -> Option<String> {
-        let monitor = current_monitor(scene.protocol, world);
+    fn summarize(context: &Context<'_>, world: &World<Self>, headline: &Headline, is_stale: bool) -> Option<String> {
+        let monitor = current_monitor(context.protocol, world);
         let in_doubt = monitor.transfers.iter().filter(|it| it.states.contains(&Some(LocalState::Prepared)));
         match in_doubt.count() {
             _ if !is_stale || headline.violated_invariant.is_some() => None,

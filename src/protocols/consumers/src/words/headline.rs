@@ -10,33 +10,34 @@ use crate::note::RebalanceReason;
 use crate::progress::{broker_disk, committed_offsets, lost_orders, reassignment};
 use crate::{Consumers, Note, Violation};
 
-type Scene<'a> = NarrationContext<'a, Consumers>;
+type Context<'a> = NarrationContext<'a, Consumers>;
 
 impl Narrate for Consumers {
-    fn narrate_note(scene: &Scene<'_>, event: &Event<Self>, note: &Note) -> Option<Narration> {
-        let me = scene.name(event.process?);
+    fn narrate_note(context: &Context<'_>, event: &Event<Self>, note: &Note) -> Option<Narration> {
+        let me = context.name(event.process?);
         match *note {
             Note::RebalanceBegins(RebalanceReason::SessionExpired(id))
-                if scene.past.active_crash_or_pause(id, event.id).is_none() =>
+                if context.past.active_crash_or_pause(id, event.id).is_none() =>
             {
                 Narration::turning_point(format!(
                     "{me} has missed {}'s heartbeats, so the group rebalances.",
-                    scene.name(id)
+                    context.name(id)
                 ))
             }
             Note::RebalanceBegins(RebalanceReason::Restarted(id)) => Narration::turning_point(format!(
                 "{} is a new member now, so the group waits for its old session to expire.",
-                scene.name(id)
+                context.name(id)
             )),
             Note::MemberDropped(id) => Narration::turning_point(format!(
                 "{} hasn't rejoined in time, so the rebalance ends without it.",
-                scene.name(id)
+                context.name(id)
             )),
             Note::RebalanceBegins(
                 reason @ (RebalanceReason::SessionExpired(_) | RebalanceReason::OldSessionExpired(_)),
-            ) => {
-                Narration::turning_point(format!("{}, so the group rebalances.", describe_reason(scene.names, reason)))
-            }
+            ) => Narration::turning_point(format!(
+                "{}, so the group rebalances.",
+                describe_reason(context.names, reason)
+            )),
             Note::RebalanceEnds { member_count, idle_count, .. } if member_count > 0 => {
                 let members = count_with_noun(member_count.into(), "consumer");
                 Narration::turning_point(match idle_count {
@@ -49,10 +50,10 @@ impl Narrate for Consumers {
             }
             Note::CommitRejected { by, .. } => Narration::turning_point(format!(
                 "{} has lost its partitions, so its commit is rejected.",
-                scene.name(by)
+                context.name(by)
             )),
             Note::Shipped { by, partition, offset, record, is_repeat: true } => {
-                Narration::client_impact(explain_repeat(scene, event, by, (partition, offset), record.order))
+                Narration::client_impact(explain_repeat(context, event, by, (partition, offset), record.order))
             }
             Note::SkippedRepeat { record, .. } => {
                 Narration::client_impact(format!("Order {} comes again, but {me} recognises it.", record.order))
@@ -67,17 +68,17 @@ impl Narrate for Consumers {
         }
     }
 
-    fn narrate_violation(scene: &Scene<'_>, _at: Time, violation: &Violation) -> String {
-        Self::describe_violation(scene.names, violation) + "."
+    fn narrate_violation(context: &Context<'_>, _at: Time, violation: &Violation) -> String {
+        Self::describe_violation(context.names, violation) + "."
     }
 
     /// The broker's note has already told of a success.
-    fn narrate_completion(scene: &Scene<'_>, event: &Event<Self>, end: &CompletedOp<'_>) -> Option<Narration> {
-        if *end.outcome == Outcome::Written { None } else { narrate_completion(scene, event, end) }
+    fn narrate_completion(context: &Context<'_>, event: &Event<Self>, end: &CompletedOp<'_>) -> Option<Narration> {
+        if *end.outcome == Outcome::Written { None } else { narrate_completion(context, event, end) }
     }
 
-    fn summarize(scene: &Scene<'_>, world: &World<Self>, headline: &Headline, is_stale: bool) -> Option<String> {
-        let system = scene.protocol;
+    fn summarize(context: &Context<'_>, world: &World<Self>, headline: &Headline, is_stale: bool) -> Option<String> {
+        let system = context.protocol;
         if !is_stale || headline.violated_invariant.is_some() || world.process(system.layout.broker()).is_none() {
             return None;
         }
@@ -95,18 +96,18 @@ impl Narrate for Consumers {
 
 /// Says why a consumer has had an order shipped again.
 fn explain_repeat(
-    scene: &Scene<'_>,
+    context: &Context<'_>,
     event: &Event<Consumers>,
     by: ProcessId,
     (partition, offset): (u8, u32),
     order: u32,
 ) -> String {
-    let name = scene.name(by);
-    if reassignment(&scene.past, event.id, partition, by).is_some() {
+    let name = context.name(by);
+    if reassignment(&context.past, event.id, partition, by).is_some() {
         return format!("P{partition} has a new owner, but {name}'s stale batch ships order {order} again.");
     }
     let mut was_shipped_since_append = false;
-    for earlier in scene.past.events_before(event.id) {
+    for earlier in context.past.events_before(event.id) {
         let EventKind::Noted(note) = &earlier.kind else { continue };
         match note {
             Note::OffsetsCommitted { offsets, .. } if offsets.iter().any(|it| it.0 == partition && it.1 > offset) => {

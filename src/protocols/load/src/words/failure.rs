@@ -6,34 +6,36 @@ use sim::{Event, EventKind as Kind, ProcessId};
 use super::{CallFailure, Message, Note};
 use crate::Load;
 
-type Scene<'a> = NarrationContext<'a, Load>;
+type Context<'a> = NarrationContext<'a, Load>;
 
-pub(super) fn explain(scene: &Scene<'_>, event: &Event<Load>, who: ProcessId, how: CallFailure) -> String {
-    let me = scene.name(who);
+pub(super) fn explain(context: &Context<'_>, event: &Event<Load>, who: ProcessId, how: CallFailure) -> String {
+    let me = context.name(who);
     let explanation = match how {
-        CallFailure::TimedOut => return explain_timeout(scene, event, who),
+        CallFailure::TimedOut => return explain_timeout(context, event, who),
         CallFailure::BreakerOpen => return format!("{me}'s circuit breaker is open, so it calls nobody."),
-        CallFailure::Refused => responder(scene, event).map(|node| {
+        CallFailure::Refused => responder(context, event).map(|node| {
             let is_of_queue = |note: &Note| matches!(note, Note::QueueFull { .. } | Note::SheddingLoad { .. });
-            let latest = scene.latest_note(event, |by, note| by == node && is_of_queue(note));
+            let latest = context.latest_note(event, |by, note| by == node && is_of_queue(note));
             let is_full = latest.is_some_and(|it| matches!(it.kind, Kind::Noted(Note::QueueFull { .. })));
             let state = if is_full { "full" } else { "overloaded" };
-            format!("{} is {state}, so it refuses requests from {me}.", scene.name(node))
+            format!("{} is {state}, so it refuses requests from {me}.", context.name(node))
         }),
-        CallFailure::Failed => responder(scene, event)
+        CallFailure::Failed => responder(context, event)
             .and_then(|node| {
-                core::iter::once(node).chain(nodes_behind(scene, node)).find(|id| is_up_without_data(scene, event, *id))
+                core::iter::once(node)
+                    .chain(nodes_behind(context, node))
+                    .find(|id| is_up_without_data(context, event, *id))
             })
-            .map(|node| format!("{} is back without its data, so requests from {me} fail.", scene.name(node))),
+            .map(|node| format!("{} is back without its data, so requests from {me} fail.", context.name(node))),
     };
     explanation.unwrap_or_else(|| format!("Requests from {me} are failing."))
 }
 
-fn explain_timeout(scene: &Scene<'_>, event: &Event<Load>, who: ProcessId) -> String {
-    let (me, config) = (scene.name(who), &scene.protocol.config);
+fn explain_timeout(context: &Context<'_>, event: &Event<Load>, who: ProcessId) -> String {
+    let (me, config) = (context.name(who), &context.protocol.config);
     let timeout = config.config_for_calls_to_tier(config.tier_of(who).map_or(0, |tier| tier + 1)).timeout;
     let (mut callees, mut has_lost_message) = (Vec::new(), false);
-    for earlier in scene.past.events_since(event.at - timeout, event) {
+    for earlier in context.past.events_since(event.at - timeout, event) {
         match earlier.kind {
             Kind::Sent { to, message: Message::Call { id, .. }, .. }
                 if earlier.process == Some(who) && !id.is_health_check() && !callees.contains(&to) =>
@@ -44,10 +46,10 @@ fn explain_timeout(scene: &Scene<'_>, event: &Event<Load>, who: ProcessId) -> St
             _ => {}
         }
     }
-    let outage = |node: &ProcessId| scene.describe_outage(event.id, who, *node);
-    let is_stopped = |node: &ProcessId| scene.past.active_crash_or_pause(*node, event.id).is_some();
+    let outage = |node: &ProcessId| context.describe_outage(event.id, who, *node);
+    let is_stopped = |node: &ProcessId| context.past.active_crash_or_pause(*node, event.id).is_some();
     let is_zone_down = |zone: &usize| {
-        (0..scene.protocol.node_count).map(ProcessId).all(|id| config.zone_of(id) != Some(*zone) || is_stopped(&id))
+        (0..context.protocol.node_count).map(ProcessId).all(|id| config.zone_of(id) != Some(*zone) || is_stopped(&id))
     };
     if let Some(zone) = callees.iter().filter_map(|node| config.zone_of(*node)).find(is_zone_down) {
         return format!("{} is down, so the requests that go there time out.", config.zones[zone].name);
@@ -56,30 +58,30 @@ fn explain_timeout(scene: &Scene<'_>, event: &Event<Load>, who: ProcessId) -> St
         let some = if callees.iter().all(|node| outage(node).is_some()) { "" } else { "some " };
         return format!("{fault}, so {some}requests from {me} time out.");
     }
-    let behind = || callees.iter().take(1).flat_map(|callee| nodes_behind(scene, *callee));
+    let behind = || callees.iter().take(1).flat_map(|callee| nodes_behind(context, *callee));
     if let Some(fault) = behind().filter(is_stopped).find_map(|node| outage(&node)) {
         return format!("{fault}, so the requests that need it time out.");
     }
-    match callees.iter().copied().chain(behind()).find(|node| scene.past.active_slowdown(*node, event.id).is_some()) {
-        Some(slow) => format!("{} is slow, so requests from {me} begin to time out.", scene.name(slow)),
+    match callees.iter().copied().chain(behind()).find(|node| context.past.active_slowdown(*node, event.id).is_some()) {
+        Some(slow) => format!("{} is slow, so requests from {me} begin to time out.", context.name(slow)),
         None if has_lost_message => format!("Messages were lost, so requests from {me} time out."),
         None => format!("Answers don't come in time, so {me} begins to give up on them."),
     }
 }
 
 /// Returns the sender of the answer that caused an event.
-fn responder(scene: &Scene<'_>, event: &Event<Load>) -> Option<ProcessId> {
-    if let Kind::Delivered { from, .. } = scene.past.trace.get(event.cause?)?.kind { Some(from) } else { None }
+fn responder(context: &Context<'_>, event: &Event<Load>) -> Option<ProcessId> {
+    if let Kind::Delivered { from, .. } = context.past.trace.get(event.cause?)?.kind { Some(from) } else { None }
 }
 
 /// Returns the nodes of all tiers behind a node's own.
-fn nodes_behind<'a>(scene: &Scene<'a>, node: ProcessId) -> impl Iterator<Item = ProcessId> + use<'a> {
-    let tiers = scene.protocol.config.tiers.iter().skip_while(move |tier| !tier.nodes.contains(&node));
+fn nodes_behind<'a>(context: &Context<'a>, node: ProcessId) -> impl Iterator<Item = ProcessId> + use<'a> {
+    let tiers = context.protocol.config.tiers.iter().skip_while(move |tier| !tier.nodes.contains(&node));
     tiers.skip(1).flat_map(|tier| tier.nodes.iter().copied())
 }
 
-fn is_up_without_data(scene: &Scene<'_>, event: &Event<Load>, node: ProcessId) -> bool {
-    let boot = scene.latest_note(event, |by, note| by == node && matches!(note, Note::Booted { .. }));
+fn is_up_without_data(context: &Context<'_>, event: &Event<Load>, node: ProcessId) -> bool {
+    let boot = context.latest_note(event, |by, note| by == node && matches!(note, Note::Booted { .. }));
     boot.is_some_and(|boot| matches!(boot.kind, Kind::Noted(Note::Booted { lost_data: true, .. })))
-        && scene.past.active_crash_or_pause(node, event.id).is_none()
+        && context.past.active_crash_or_pause(node, event.id).is_none()
 }

@@ -7,14 +7,15 @@ use sim::{Event, Time};
 
 use crate::{Merge, Note, Violation};
 
-type Scene<'a> = NarrationContext<'a, Merge>;
+type Context<'a> = NarrationContext<'a, Merge>;
 
 impl Narrate for Merge {
-    fn narrate_note(scene: &Scene<'_>, event: &Event<Self>, note: &Note) -> Option<Narration> {
+    fn narrate_note(context: &Context<'_>, event: &Event<Self>, note: &Note) -> Option<Narration> {
         let who = event.process?;
-        let me = scene.name(who);
-        let sentence =
-            || first_fitting_text([Self::describe_note(scene.names, who, note) + ".", format!("{me}'s copy changes.")]);
+        let me = context.name(who);
+        let sentence = || {
+            first_fitting_text([Self::describe_note(context.names, who, note) + ".", format!("{me}'s copy changes.")])
+        };
         match note {
             Note::UpdateApplied(_) | Note::StateMerged { first_changed_key: Some(_), .. } => {
                 Narration::turning_point(sentence())
@@ -28,16 +29,16 @@ impl Narrate for Merge {
         }
     }
 
-    fn narrate_violation(scene: &Scene<'_>, _at: Time, violation: &Violation) -> String {
+    fn narrate_violation(context: &Context<'_>, _at: Time, violation: &Violation) -> String {
         first_fitting_text([
-            Self::describe_violation(scene.names, violation) + ".",
-            format!("{}'s copy is wrong.", scene.name(violation.replica)),
+            Self::describe_violation(context.names, violation) + ".",
+            format!("{}'s copy is wrong.", context.name(violation.replica)),
         ])
     }
 
     /// A write's outcome is already narrated by the replica's note.
-    fn narrate_completion(scene: &Scene<'_>, event: &Event<Self>, end: &CompletedOp<'_>) -> Option<Narration> {
+    fn narrate_completion(context: &Context<'_>, event: &Event<Self>, end: &CompletedOp<'_>) -> Option<Narration> {
         let already_narrated = matches!(end.outcome, Outcome::Written | Outcome::ConditionFailed(_));
-        if already_narrated { None } else { narrate_completion(scene, event, end) }
+        if already_narrated { None } else { narrate_completion(context, event, end) }
     }
 }

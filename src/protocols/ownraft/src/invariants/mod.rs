@@ -20,6 +20,7 @@ use self::terms::Terms;
 use crate::fields::Fields;
 use crate::server::Server;
 use crate::{Cluster, OwnRaftProcess, Stage, running_servers};
+
 pub(crate) use violation::{Evidence, Invariant, Violation};
 
 /// A follower that restarts its timer for this many refused candidates in a row would do so for ever.
@@ -37,7 +38,7 @@ pub struct InvariantMonitor {
     latest: Vec<Fields>,
     has_crashed: Vec<bool>,
     /// The time at which any field last changed.
-    pub(crate) changed_at: Time,
+    pub changed_at: Time,
     /// The time at which a role or a term last changed.
     pub(crate) roles_changed_at: Time,
     pub(crate) longest_election_timeout: Span,
@@ -62,7 +63,7 @@ impl InvariantMonitor {
         }
     }
 
-    pub(crate) fn has_found_violation(&self) -> bool {
+    pub fn has_found_violation(&self) -> bool {
         self.reported.contains(&true)
     }
 

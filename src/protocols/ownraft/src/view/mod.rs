@@ -2,6 +2,7 @@
 
 mod inspector;
 mod log;
+mod story;
 #[cfg(test)]
 mod tests;
 mod why;
@@ -24,7 +25,7 @@ use crate::invariants::Invariant;
 use crate::message::{Kind, Message, entry_terms};
 use crate::server::Server;
 use crate::words::messages;
-use crate::{Note, OwnRaft, OwnRaftProcess, Timer, story};
+use crate::{Note, OwnRaft, OwnRaftProcess, Timer};
 
 /// The most entries that a message is drawn with.
 const MESSAGE_CELLS_MAX: usize = 8;

@@ -9,7 +9,7 @@ use model::view::sequence::StepKind;
 use protocol_raft::InitialDisk;
 use sim::{Action, MessageSelector, ProcessId, Span, Time};
 
-use crate::plans::undisturbed;
+use crate::clusters::undisturbed;
 use crate::{OwnRaft, Stage};
 
 type Config = StandaloneConfig<OwnRaft>;

@@ -11,34 +11,36 @@ use crate::change::{Change, VoteObstacle};
 use crate::invariants::{Invariant, Violation};
 use crate::{Note, OwnRaft, Timer};
 
-type Scene<'a> = NarrationContext<'a, OwnRaft>;
+type Context<'a> = NarrationContext<'a, OwnRaft>;
 
 impl Narrate for OwnRaft {
-    fn narrate_note(scene: &Scene<'_>, event: &Event<Self>, note: &Note) -> Option<Narration> {
+    fn narrate_note(context: &Context<'_>, event: &Event<Self>, note: &Note) -> Option<Narration> {
         let who = event.process?;
-        let (me, plain) = (scene.name(who), || Self::describe_note(scene.names, who, note) + ".");
+        let (me, plain) = (context.name(who), || Self::describe_note(context.names, who, note) + ".");
         match *note.change()? {
             Change::Starts { role: Role::Follower, term: 0, .. } if event.at == Time::ZERO => {
                 Narration::routine("No server has started an election yet.")
             }
-            Change::Campaigns { term, .. } => Narration::intermediate(match scene.past.trace.get(event.cause?)?.kind {
-                EventKind::TimerFired { timer: Timer::Election, .. } => {
-                    format!("{me}'s election timer fires: it becomes a candidate in term {term}.")
-                }
-                _ => plain(),
-            }),
+            Change::Campaigns { term, .. } => {
+                Narration::intermediate(match context.past.trace.get(event.cause?)?.kind {
+                    EventKind::TimerFired { timer: Timer::Election, .. } => {
+                        format!("{me}'s election timer fires: it becomes a candidate in term {term}.")
+                    }
+                    _ => plain(),
+                })
+            }
             Change::Leads { term, votes } => {
-                let cluster = &scene.protocol.cluster;
+                let cluster = &context.protocol.cluster;
                 let text = if votes.len() < cluster.majority() {
                     plain()
                 } else {
                     format!("{me} has {} of {} votes, so it leads term {term}.", votes.len(), cluster.server_count())
                 };
-                let old = scene.claimed_leaders_at(event.at).into_iter().take_while(|leader| *leader != who).last();
-                Narration::turning_point(scene.append_stale_leader_remark(text, old))
+                let old = context.claimed_leaders_at(event.at).into_iter().take_while(|leader| *leader != who).last();
+                Narration::turning_point(context.append_stale_leader_remark(text, old))
             }
             Change::StepsDown { term, was_leader: true, informer: Some(informer) } => Narration::turning_point(
-                format!("{me} hears of term {term} from {}, so it steps down.", scene.name(informer)),
+                format!("{me} hears of term {term} from {}, so it steps down.", context.name(informer)),
             ),
             Change::StepsDown { was_leader: true, .. } => Narration::turning_point(plain()),
             Change::RefusesVote { obstacle: Some(VoteObstacle::LogBehind), .. } | Change::Removes { .. } => {
@@ -48,9 +50,9 @@ impl Narrate for OwnRaft {
         }
     }
 
-    fn narrate_violation(scene: &Scene<'_>, _at: Time, violation: &Violation) -> String {
+    fn narrate_violation(context: &Context<'_>, _at: Time, violation: &Violation) -> String {
         let (me, whole) =
-            (scene.name(violation.process), Self::describe_violation(scene.names, violation).replace('`', ""));
+            (context.name(violation.process), Self::describe_violation(context.names, violation).replace('`', ""));
         let first_clause = [", so ", ": ", ". "]
             .into_iter()
             .filter_map(|joint| whole.find(joint))
@@ -70,12 +72,12 @@ impl Narrate for OwnRaft {
         first_fitting_text([format!("{whole}."), format!("{first_clause}."), shortest])
     }
 
-    fn narrate_completion(scene: &Scene<'_>, event: &Event<Self>, end: &CompletedOp<'_>) -> Option<Narration> {
-        let me = scene.name(event.process?);
+    fn narrate_completion(context: &Context<'_>, event: &Event<Self>, end: &CompletedOp<'_>) -> Option<Narration> {
+        let me = context.name(event.process?);
         let text = match end.outcome {
             Outcome::Value(value) => format!("{me} reads {}.", value.as_deref().unwrap_or("nothing")),
             _ => format!("{me}'s {} is acknowledged.", request_noun(amount_of(&end.op.op))),
         };
-        if scene.was_user_requested(end.op) { Narration::turning_point(text) } else { Narration::routine(text) }
+        if context.was_user_requested(end.op) { Narration::turning_point(text) } else { Narration::routine(text) }
     }
 }

@@ -89,7 +89,7 @@ pub struct ScriptError {
     /// A description of the error, without a full stop.
     pub message: String,
     /// Whether it is a limit that a right script can reach too, if a run is long or busy enough.
-    pub(crate) is_about_capacity: bool,
+    pub is_about_capacity: bool,
 }
 
 /// Hashes only what a trace shows.

@@ -12,6 +12,9 @@ const LEVELS: [(Importance, usize); 3] =
 const LINES_AT_EACH_END: usize = 19;
 /// The most times that a story tells the same kind of step.
 const REPEATS_TOLD: usize = 3;
+/// The shortest wait that gets a sentence, and the shortest that is told in minutes, both in seconds.
+const WAIT_TOLD_MIN_SECONDS: u64 = 10;
+const WAIT_IN_MINUTES_FROM: u64 = 120;
 const AND_SO_ON: &str = " And so on.";
 
 /// A step before it is known whether it is shown.
@@ -97,49 +100,55 @@ fn is_unchanged(state: &StateChange) -> bool {
 /// Returns a sentence on the time between two steps, if that is long.
 fn long_wait(previous: Option<&Step>, step: &Step) -> Option<String> {
     match (step.at.since(previous?.at).0 + 500_000) / 1_000_000 {
-        ..10 => None,
-        seconds @ 10..120 => Some(format!("{seconds} seconds pass. ")),
+        ..WAIT_TOLD_MIN_SECONDS => None,
+        seconds @ WAIT_TOLD_MIN_SECONDS..WAIT_IN_MINUTES_FROM => Some(format!("{seconds} seconds pass. ")),
         seconds => Some(format!("{} minutes pass. ", (seconds + 30) / 60)),
     }
 }
 
 /// Returns the story: the sentences of the important steps, with their indexes.
+///
+/// It tells as much as [`LEVELS`] allows. For example, a run that takes 14 sentences with all its messages, and 8 with
+/// only the retries and the messages that change a node, is told in those 8. Of five like retries it tells three, and
+/// then says "And so on."
 pub(super) fn story<H>(drafts: &[Draft<H>]) -> Vec<(u32, String)> {
-    let lines_from = |least: Importance| {
-        let mut lines: Vec<(u32, String)> = Vec::new();
-        let mut previous: Option<&Step> = None;
-        let mut seen_patterns = Vec::new();
-        for (index, Draft { step, signature, .. }) in (0..).zip(drafts).filter(|(_, it)| it.importance >= least) {
-            // A reply belongs to the sentence about the step that sent it.
-            let is_reply = previous.is_some_and(|previous| is_answered_by(previous, step));
-            let pattern = (step.kind, signature, step.sentence.replace(|letter: char| letter.is_ascii_digit(), ""));
-            let repeats = seen_patterns.iter().filter(|earlier| **earlier == pattern).count();
-            if repeats >= REPEATS_TOLD && !step.is_violation && !is_reply {
-                if let Some((_, line)) = lines.last_mut().filter(|_| seen_patterns.last() == Some(&pattern)) {
-                    *line = [line.trim_end_matches(AND_SO_ON), AND_SO_ON].concat();
-                }
-                continue;
-            }
-            seen_patterns.push(pattern);
-            match lines.last_mut() {
-                Some((_, line)) if is_reply && !step.is_violation => *line = [line, " ", &step.sentence].concat(),
-                // A query that changed nothing needs no sentence besides its wrong answer.
-                Some(last) if is_reply && previous.and_then(|it| it.state.as_ref()).is_some_and(is_unchanged) => {
-                    *last = (index, step.sentence.clone());
-                }
-                Some((_, line)) if *line == step.sentence => {}
-                _ => lines.push((index, long_wait(previous, step).unwrap_or_default() + &step.sentence)),
-            }
-            previous = Some(step);
-        }
-        lines
-    };
     let short_enough =
-        LEVELS.into_iter().find_map(|(least, most)| Some(lines_from(least)).filter(|it| it.len() <= most));
-    let mut lines = short_enough.unwrap_or_else(|| lines_from(Importance::Essential));
+        LEVELS.into_iter().find_map(|(least, most)| Some(sentences_from(drafts, least)).filter(|it| it.len() <= most));
+    let mut lines = short_enough.unwrap_or_else(|| sentences_from(drafts, Importance::Essential));
     if let Some(end) = lines.len().checked_sub(LINES_AT_EACH_END).filter(|end| *end > LINES_AT_EACH_END + 1) {
         let gap = (lines[LINES_AT_EACH_END].0, format!("{} more steps follow.", end - LINES_AT_EACH_END));
         lines.splice(LINES_AT_EACH_END..end, [gap]);
+    }
+    lines
+}
+
+/// Returns the sentences of the steps that are at least this important.
+fn sentences_from<H>(drafts: &[Draft<H>], least: Importance) -> Vec<(u32, String)> {
+    let mut lines: Vec<(u32, String)> = Vec::new();
+    let mut previous: Option<&Step> = None;
+    let mut seen_patterns = Vec::new();
+    for (index, Draft { step, signature, .. }) in (0..).zip(drafts).filter(|(_, it)| it.importance >= least) {
+        // A reply belongs to the sentence about the step that sent it.
+        let is_reply = previous.is_some_and(|previous| is_answered_by(previous, step));
+        let pattern = (step.kind, signature, step.sentence.replace(|letter: char| letter.is_ascii_digit(), ""));
+        let repeats = seen_patterns.iter().filter(|earlier| **earlier == pattern).count();
+        if repeats >= REPEATS_TOLD && !step.is_violation && !is_reply {
+            if let Some((_, line)) = lines.last_mut().filter(|_| seen_patterns.last() == Some(&pattern)) {
+                *line = [line.trim_end_matches(AND_SO_ON), AND_SO_ON].concat();
+            }
+            continue;
+        }
+        seen_patterns.push(pattern);
+        match lines.last_mut() {
+            Some((_, line)) if is_reply && !step.is_violation => *line = [line, " ", &step.sentence].concat(),
+            // A query that changed nothing needs no sentence besides its wrong answer.
+            Some(last) if is_reply && previous.and_then(|it| it.state.as_ref()).is_some_and(is_unchanged) => {
+                *last = (index, step.sentence.clone());
+            }
+            Some((_, line)) if *line == step.sentence => {}
+            _ => lines.push((index, long_wait(previous, step).unwrap_or_default() + &step.sentence)),
+        }
+        previous = Some(step);
     }
     lines
 }

@@ -1,6 +1,6 @@
 //! The home page's suggestions for where to start: a route, the whole course, or a symptom.
 
-use course::routes::{Route, Stop, Symptom, Target};
+use course::routes::{LessonLink, Route, Stop, Symptom};
 use course::{Course, Part};
 use maud::{Markup, html};
 use model::words::{capitalize, count_with_noun, spell_number};
@@ -84,7 +84,7 @@ pub(super) fn routes(context: &Context) -> Markup {
 }
 
 fn route_card(context: &Context, route: &Route) -> Markup {
-    let link = |target: &Target| route_links::href(context, target, Some(route));
+    let link = |target: &LessonLink| route_links::href(context, target, Some(route));
     let authored = |text: &str| context.text_of(text, inline_markup(text));
     let stops = html! {
         ol.listing {
@@ -220,6 +220,6 @@ pub(super) fn part_duration(part: &Part) -> String {
     }
 }
 
-fn target_duration(target: &Target) -> String {
+fn target_duration(target: &LessonLink) -> String {
     if target.minutes == 0 { String::new() } else { format!("{} min", target.minutes) }
 }

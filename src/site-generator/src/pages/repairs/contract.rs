@@ -4,7 +4,7 @@ use course::repair::Repair;
 use maud::{Markup, html};
 use model::view::InvariantView;
 use registry::ProtocolConfig;
-use registry::scripts::{PROGRESS, Stage, plans};
+use registry::scripts::{PROGRESS, Stage, clusters};
 
 use super::reference::{clients, scripting, table};
 use crate::components::context::Context;
@@ -107,6 +107,6 @@ pub(super) fn paper_link() -> Markup {
 }
 
 fn properties(stage: Stage) -> Vec<InvariantView> {
-    let example = plans::example(stage.starting_script(), stage);
+    let example = clusters::example(stage.starting_script(), stage);
     example.with_protocol(ProtocolConfig::OwnRaft(example.protocol.clone())).start_unchecked().view().invariants
 }

@@ -6,8 +6,8 @@ mod parts;
 mod reference;
 mod stage;
 
+use attacks::encode_message;
 use course::repair::Repair;
-use labs::attack::encode_message;
 use maud::{Markup, html};
 
 use self::group::{Group, repair_url};

@@ -1,9 +1,9 @@
 //! The page of a stage of *Write your own Raft*. `ui::components::repair::stage` fills it, and mounts its lab.
 
+use attacks::{encode_message, plans};
 use course::repair::Repair;
-use labs::attack::encode_message;
 use maud::{Markup, html};
-use registry::scripts::{Stage, plans};
+use registry::scripts::Stage;
 
 use super::group::Group;
 use super::{contract, parts};

@@ -25,7 +25,7 @@ const EDITS: [Edit; 5] = [
     Edit { file: "content/agreement/electing-a-leader.md", anchor: " the ", insertion: "very ", goal_ms: 500 },
     Edit { file: "content/scaling/one-big-box-first.md", anchor: " the ", insertion: "very ", goal_ms: 500 },
     // A picture, a component and a protocol.
-    Edit { file: "src/viz/src/stage/message.rs", anchor: "r=\"12", insertion: "1", goal_ms: 8_000 },
+    Edit { file: "src/pictures/src/message.rs", anchor: "r=\"12", insertion: "1", goal_ms: 8_000 },
     Edit {
         file: "src/ui/src/components/details/logs/mod.rs",
         anchor: "Select an entry",

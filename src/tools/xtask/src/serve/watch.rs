@@ -126,7 +126,7 @@ impl Rebuild {
             Self::EditorAndAll
         } else if path.starts_with("src/ui") {
             Self::App
-        } else if path.starts_with("src/viz") {
+        } else if path.starts_with("src/viz") || path.starts_with("src/pictures") {
             Self::Viz
         } else if path.starts_with("src/protocols") && !path.to_string_lossy().contains("config") {
             // A lab's encoding depends only on its protocol's `config`.
@@ -270,6 +270,7 @@ mod tests {
             ("public/hosting/README.txt", Rebuild::Pages),
             ("src/ui/src/lib.rs", Rebuild::App),
             ("src/viz/src/lib.rs", Rebuild::Viz),
+            ("src/pictures/src/lib.rs", Rebuild::Viz),
             ("src/protocols/raft/src/lib.rs", Rebuild::Protocol),
             ("src/protocols/raft/src/config.rs", Rebuild::All),
             ("src/cli/src/main.rs", Rebuild::All),

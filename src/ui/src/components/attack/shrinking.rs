@@ -1,11 +1,9 @@
 //! A failure as it shrinks: a row of faults for each of a few versions.
 
-use labs::attack::{FaultGroup, Mark};
+use attacks::progress::{Progress, assign_fault_columns, count_faults, count_with_noun};
+use attacks::{FaultGroup, Mark};
 use leptos::prelude::*;
 
-use super::{Progress, count_faults, count_with_noun};
-
-const ROWS_MAX: usize = 6;
 /// A few faults stay close together.
 const COLUMNS_MIN: usize = 14;
 
@@ -27,39 +25,13 @@ pub(crate) fn MarkIcon(group: FaultGroup) -> impl IntoView {
     view! { <crate::components::widgets::Icon name=fault_icon_name(group)/> }
 }
 
-/// Returns the versions to show: the first, the last, and a few between them with fewer faults each.
-fn shown_versions(progress: &Progress) -> Vec<(Vec<Mark>, String)> {
-    let mut all = progress.smaller.clone();
-    all.dedup_by_key(|(marks, _)| count_faults(marks));
-    if let Some(found) = &progress.found {
-        all.retain(|(marks, _)| count_faults(marks) > count_faults(&found.marks));
-        all.push((found.marks.clone(), found.code.clone()));
-    }
-    if all.len() <= ROWS_MAX {
-        return all;
-    }
-    (0..ROWS_MAX).map(|row| all[row * (all.len() - 1) / (ROWS_MAX - 1)].clone()).collect()
-}
-
-/// Returns the column of each fault of a version: that of the fault in the previous version which it most likely is.
-/// Shrinking moves faults, and can turn a partition into a cut.
-fn assign_fault_columns(previous: &[(usize, Mark)], version: &[Mark]) -> Vec<(usize, Mark)> {
-    let mut free = previous.to_vec();
-    let place = |mark: &Mark| {
-        let distance = |other: &Mark| (other.group != mark.group, other.at.0.abs_diff(mark.at.0));
-        let nearest = (0..free.len()).min_by_key(|nth| distance(&free[*nth].1))?;
-        Some((free.remove(nearest).0, *mark))
-    };
-    version.iter().filter(|mark| mark.group.is_some()).filter_map(place).collect()
-}
-
 /// The rows, with the faults in the order of time. Each opens its run, and `open` gets its code and its label.
 #[component]
 pub(crate) fn ShrinkRows(
     progress: RwSignal<Progress>,
     open: impl Fn(String, &str) + Copy + Send + 'static,
 ) -> impl IntoView {
-    let rows = Memo::new(move |_| progress.with(|it| (shown_versions(it), it.found.is_some())));
+    let rows = Memo::new(move |_| progress.with(|it| (it.shown_versions(), it.found.is_some())));
     move || {
         let (versions, is_done) = rows.get();
         let first = &versions.first().filter(|_| versions.len() > 1)?.0;

@@ -2,12 +2,11 @@
 
 use core::fmt::Write as _;
 
-use labs::attack::{Outcome, RunReport};
+use attacks::progress::{Progress, count_faults, count_with_noun};
+use attacks::{Outcome, RunReport};
 use leptos::prelude::*;
 use wasm_bindgen::JsCast;
 use web_sys::{Element, KeyboardEvent, MouseEvent};
-
-use super::{Progress, count_faults, count_with_noun};
 
 /// The distance between tiles, and their size, in the drawing's units.
 const TILE_SPACING: u32 = 20;

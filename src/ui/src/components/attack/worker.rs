@@ -3,8 +3,8 @@
 use core::cell::Cell;
 use std::rc::Rc;
 
+use attacks::{Report, decode_message};
 use js_sys::{Array, Reflect};
-use labs::attack::{Report, decode_message};
 use viz::dom::events::Listener;
 use viz::dom::page::{document, find_in_page};
 use wasm_bindgen::{JsCast, JsValue};

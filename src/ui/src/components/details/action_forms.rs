@@ -2,11 +2,12 @@
 
 use leptos::ev::SubmitEvent;
 use leptos::prelude::*;
+use pictures::sides::assign_clients_to_sides;
+use pictures::snapshot::Selection;
+use pictures::words;
 use sim::{ProcessId, Time};
-use viz::lab::state::Selection;
-use viz::stage::command::{CoreCommand, ServerAction, ToolCommand};
-use viz::stage::sides::assign_clients_to_sides;
-use viz::stage::words;
+use viz::figure::command::{CoreCommand, ServerAction, ToolCommand};
+use viz::lab::state::LabState;
 
 use crate::components::context::use_lab;
 use crate::components::widgets::{markup_view, target_value};
@@ -26,7 +27,7 @@ pub(super) fn ActionForms() -> impl IntoView {
         (ServerAction::Isolate, "isolate", "Isolate"),
     ];
     let server_buttons = server_actions.into_iter().map(move |(action, id, label)| {
-        let act = move |_| _ = lab.update(|state| state.apply_action(action.to_sim_action(server.get())));
+        let act = move |_| _ = lab.act(action.to_sim_action(server.get()));
         view! { <button class="btn" type="button" data-act=id on:click=act>{label}</button> }
     });
     let request = move |command: ToolCommand| {
@@ -68,13 +69,14 @@ fn PartitionForm(servers: Vec<String>) -> impl IntoView {
         for (id, is_cut_off) in (0..=u8::MAX).zip(is_cut_off.get()) {
             sides[usize::from(is_cut_off)].push(ProcessId(id));
         }
-        lab.update(|state| {
-            if sides.iter().any(Vec::is_empty) {
-                state.notice.set("Choose some of the nodes, not none and not all.".to_owned());
-            } else {
-                state.partition(&assign_clients_to_sides(&state.snapshot.get().view, state.viewport.get(), &sides));
-            }
-        });
+        if sides.iter().any(Vec::is_empty) {
+            return lab.update(|state| {
+                state.feedback.notice.set("Choose some of the nodes, not none and not all.".to_owned());
+            });
+        }
+        let with_clients =
+            |state: &LabState| assign_clients_to_sides(&state.snapshot.get().view, state.sizes.viewport.get(), &sides);
+        lab.send(CoreCommand::Partition(lab.with_untracked(with_clients)));
     };
     let boxes = servers.into_iter().enumerate().map(|(id, name)| {
         let toggle = move |event| is_cut_off.write()[id] = event_target_checked(&event);

@@ -1,14 +1,14 @@
 //! A second run beside the lab's own, and the choice of which one.
 
 use leptos::prelude::*;
-use viz::dom::number::whole_ms;
+use pictures::number::whole_ms;
+use pictures::words;
 use viz::dom::page::focus;
+use viz::figure::command::DetailsCommand;
 use viz::lab::comparison_targets::{ComparisonCandidate, ComparisonTarget};
 use viz::lab::sheet::Sheet;
 use viz::lab::state::LabState;
 use viz::panels::compare::render_both_runs;
-use viz::stage::command::DetailsCommand;
-use viz::stage::words;
 
 use crate::components::context::{LabContext, use_lab};
 use crate::components::mounting::after_render;

@@ -2,9 +2,10 @@
 
 use leptos::prelude::*;
 use model::view::InvariantView;
+use pictures::snapshot::Selection;
 use sim::Time;
 use viz::dom::sight;
-use viz::lab::state::{LabState, Selection};
+use viz::lab::state::LabState;
 
 use super::inspector::cause_chain_view;
 use crate::components::context::use_lab;
@@ -39,7 +40,7 @@ pub(super) fn InvariantsSheet() -> impl IntoView {
 fn scroll_to_causes() {
     let lab = use_lab();
     Effect::new(move |previous: Option<Selection>| {
-        let selection = lab.with(|state| state.selection.get());
+        let selection = lab.with(|state| state.focus.selection.get());
         if previous.is_some_and(|previous| previous != selection) {
             let figure = lab.handle().figure.clone();
             request_animation_frame(move || sight::show_in_sheet(&figure, ".breach:has(.why) .breach-do"));
@@ -74,7 +75,7 @@ fn violation_details_view(state: &LabState, invariant: &InvariantView) -> Option
             <p><b>{invariant.name}</b>{format!(" broke at {}: ", state.format_time(at))}{narration_view(state, &violation.description)}"."</p>
             <p class="breach-rule">{format!("The promise: {}.", invariant.description)}</p>
             <p class="breach-do"><SeekButton at class="btn" label="Show me that moment"/><EventButton event class="btn" label=render_plain_label("Why?")/></p>
-            {(state.selection.get() == Selection::Event(event)).then(|| cause_chain_view(state))}
+            {(state.focus.selection.get() == Selection::Event(event)).then(|| cause_chain_view(state))}
         </div>
     };
     Some(view.into_any())

@@ -17,18 +17,18 @@ mod timeline;
 use core::cell::{OnceCell, RefCell};
 
 use leptos::prelude::*;
+use pictures::snapshot::compute_details;
 use strum::VariantArray;
 use viz::dom::page::{document, find, find_in_page, focus, focus_without_scrolling, set_boolean_attribute};
 use viz::dom::sight;
+use viz::figure::command::DetailsCommand;
+use viz::figure::handle::LabHandle;
 use viz::lab::sheet::{Sheet, Tab};
-use viz::lab::snapshot::compute_details;
 use viz::lab::state::LabState;
+use viz::lab::{branches, jumps};
 use viz::live::chunks::{self, DetailsChunk};
 use viz::live::sheet_playheads;
 use viz::panels;
-use viz::stage::command::DetailsCommand;
-use viz::stage::handle::LabHandle;
-use viz::stage::timeline::{jumps, runs};
 use web_sys::Element;
 
 use super::context::{provide_lab, use_lab};
@@ -184,10 +184,10 @@ fn run_command(handle: &LabHandle, command: DetailsCommand) {
     let state = &handle.state;
     let details = state.extensions.get_or_default::<DetailsState>();
     details.views.get_or_init(|| mount_panel(handle));
-    let open = state.open_sheet.get_untracked();
+    let open = state.details.open_sheet.get_untracked();
     match command {
         DetailsCommand::Toggle if open.is_none_or(|open| open == Sheet::Attack) => {
-            show_sheet(handle, state.default_sheet.get());
+            show_sheet(handle, state.details.default_sheet.get());
         }
         DetailsCommand::ToggleSheet(sheet) if open != Some(sheet) => show_sheet(handle, sheet),
         DetailsCommand::ShowSheet(sheet) => show_sheet(handle, sheet),
@@ -196,14 +196,14 @@ fn run_command(handle: &LabHandle, command: DetailsCommand) {
         DetailsCommand::JumpToPrevious(landmark) => jumps::jump_to_landmark(state, landmark, false),
         DetailsCommand::ZoomIn => state.scale_zoomed_span(None, 50),
         DetailsCommand::ZoomOut => state.scale_zoomed_span(None, 200),
-        DetailsCommand::ShowBranch(branch) => runs::switch_to_branch(state, branch),
+        DetailsCommand::ShowBranch(branch) => branches::switch_to_branch(state, branch),
         DetailsCommand::ShowNextBranch => {
-            runs::switch_to_branch(
+            branches::switch_to_branch(
                 state,
                 state.with_run(|run| (run.current_branch() + 1) % run.branches().len().max(1)),
             );
         }
-        DetailsCommand::PrepareBranch => runs::seek_to_branch_point(state),
+        DetailsCommand::PrepareBranch => branches::seek_to_branch_point(state),
     }
 }
 
@@ -230,7 +230,7 @@ fn mount_panel(handle: &LabHandle) -> Vec<Mounted> {
 }
 
 fn on_frame(handle: &LabHandle) {
-    if handle.state.open_sheet.get_untracked().is_some() {
+    if handle.state.details.open_sheet.get_untracked().is_some() {
         sheet_playheads::move_to_current_time(handle);
         panels::compare::animate_messages(&handle.state, &handle.figure);
     }
@@ -239,14 +239,14 @@ fn on_frame(handle: &LabHandle) {
 fn show_sheet(handle: &LabHandle, sheet: Sheet) {
     let (state, details) = (&handle.state, handle.state.extensions.get_or_default::<DetailsState>());
     if sheet != Sheet::Attack {
-        state.default_sheet.set(sheet);
+        state.details.default_sheet.set(sheet);
     }
-    if state.open_sheet.get_untracked().is_none() {
+    if state.details.open_sheet.get_untracked().is_none() {
         details.previous_focus.replace(document().active_element());
         sight::show_picture_above_sheet(&handle.figure);
     }
     if sheet == Sheet::Share {
-        state.playing.set(false);
+        state.playback.playing.set(false);
     }
     set_open_sheet(handle, Some(sheet));
     if let Some(panel) = handle.find(".closer") {
@@ -268,7 +268,7 @@ fn close_panel(handle: &LabHandle) {
 /// Sets the open sheet, and updates the prerendered elements around the panel.
 fn set_open_sheet(handle: &LabHandle, sheet: Option<Sheet>) {
     let shows_text = sheet == Some(Sheet::TextView);
-    handle.state.open_sheet.set(sheet);
+    handle.state.details.open_sheet.set(sheet);
     set_boolean_attribute(&handle.figure, "data-closer", sheet.is_some());
     if let Some(panel) = handle.find(".closer") {
         set_boolean_attribute(&panel, "hidden", sheet.is_none());

@@ -4,13 +4,13 @@ use core::cmp::Reverse;
 
 use leptos::prelude::*;
 use model::view::{OpSpan, PartitionAvailability, Verdict};
+use pictures::number::whole_ms;
+use pictures::snapshot::Snapshot;
+use pictures::stage::describe_availability;
 use sim::{ProcessId, Time};
-use viz::dom::number::whole_ms;
-use viz::lab::snapshot::Snapshot;
 use viz::lab::state::LabState;
 use viz::panels::clients::availability::{can_commit, can_read, outage_spans};
 use viz::panels::clients::{draw_client_lanes, verdict};
-use viz::stage::picture::describe_availability;
 
 use crate::components::context::use_lab;
 use crate::components::widgets::{EventButton, Picture, SeekButton, narration_view, render_plain_label};
@@ -92,7 +92,7 @@ fn operation_list_item(state: &LabState, client: &str, op: &OpSpan, now: Time) -
             format!("gave up after {took} ms: nobody told it whether it was done").into_any()
         }
     };
-    let label = state.in_lesson_terms(&op.label, &viz::stage::words::process_names(&state.snapshot.get().view));
+    let label = state.in_lesson_terms(&op.label, &pictures::words::process_names(&state.snapshot.get().view));
     let event = end.map_or(op.invoke_event, |end| end.event);
     view! {
         <li>
@@ -109,7 +109,7 @@ fn availability_view(state: &LabState) -> Option<AnyView> {
     let snapshot = state.snapshot.get();
     let (run, now) = (&snapshot.overview, snapshot.view.at);
     run.availability.first()?;
-    let verb = if snapshot.view.epoch_word.is_empty() { "write" } else { "commit" };
+    let verb = if snapshot.view.has_leaders { "commit" } else { "write" };
     let knows_reads = run.availability.iter().flat_map(|span| &span.sides).all(|side| side.serves_reads.is_some());
     let key = if knows_reads {
         "Thin: reads alone are served. Dotted: neither."
@@ -141,7 +141,7 @@ fn availability_view(state: &LabState) -> Option<AnyView> {
 fn describe_side_availability(snapshot: &Snapshot, side: &PartitionAvailability) -> String {
     let name = |id: &ProcessId| snapshot.node(*id).map_or("?", |node| node.name.as_str());
     let members = side.members.iter().map(name).collect::<Vec<_>>().join(", ");
-    if snapshot.view.epoch_word.is_empty() {
+    if !snapshot.view.has_leaders {
         return format!("{members}: {}. ", describe_availability(side));
     }
     let reads = match side.serves_reads {

@@ -5,14 +5,14 @@
 use leptos::prelude::*;
 use model::dials;
 use model::settings::{Dial, Setting};
-use model::view::{NodeView, Role, Status};
+use pictures::words;
 use registry::Scenario;
-use sim::Action;
+use viz::figure::command::ToolCommand;
 use viz::forms::setting::{default_unit, normalize_typed_value, value_text};
 use viz::forms::slider::stops_and_current_index;
 use viz::lab::comparison_targets::ComparisonTarget;
+use viz::lab::elections::{awaits_leader, is_leader};
 use viz::lab::state::LabState;
-use viz::stage::words;
 
 use super::compare::compare_with;
 use crate::components::context::{LabContext, use_lab};
@@ -185,53 +185,13 @@ fn election_controls(lab: LabContext, state: &LabState) -> Option<AnyView> {
     let waiting = servers.iter().filter(|server| awaits_leader(server)).count();
     let view = view! {
         <div class="luck-row">
-            <button class="btn" type="button" data-do="elect" on:click=move |_| lab.update(force_election)><span>"Elect "{name}</span></button>
+            <button class="btn" type="button" data-do="elect" on:click=move |_| lab.send(ToolCommand::ForceElection)><span>"Elect "{name}</span></button>
             <span>{hint}</span>
         </div>
         <div class="luck-row">
-            <button class="btn" type="button" data-do="split-vote" on:click=move |_| lab.update(force_split_vote)>"Split the vote"</button>
+            <button class="btn" type="button" data-do="split-vote" on:click=move |_| lab.send(ToolCommand::SplitVote)>"Split the vote"</button>
             <span>{format!("The timers of all who wait for a leader run out at once: {waiting} of {} servers.", servers.len())}</span>
         </div>
     };
     snapshot.view.elects_by_vote.then(|| view.into_any())
-}
-
-fn awaits_leader(server: &NodeView) -> bool {
-    server.status == Status::Up && server.role != Role::Leader && server.election_timer.is_some()
-}
-
-fn is_leader(server: &NodeView) -> bool {
-    server.status.is_up_or_paused() && server.role == Role::Leader
-}
-
-fn force_election(state: &LabState) {
-    let snapshot = state.snapshot.get();
-    match state.selected_server().and_then(|id| snapshot.node(id)) {
-        None => state.notice.set("Select a server first.".to_owned()),
-        Some(server @ NodeView { name, epoch, .. }) if is_leader(server) => {
-            state.notice.set(format!("{name} leads already, in {} {epoch}.", snapshot.view.epoch_word));
-        }
-        Some(NodeView { name, election_timer: None, .. }) => {
-            state.notice.set(format!("{name} has no timer that could run out. Is it down?"));
-        }
-        Some(server) => fire_election_timers(state, &[server], &format!("{}'s timer runs out now. ", server.name)),
-    }
-}
-
-fn force_split_vote(state: &LabState) {
-    let snapshot = state.snapshot.get();
-    let waiting: Vec<_> = snapshot.view.nodes.iter().filter(|server| awaits_leader(server)).collect();
-    if waiting.len() < 2 {
-        state.notice.set("A vote is split between two servers at least, and fewer wait for a leader now.".to_owned());
-    } else {
-        fire_election_timers(state, &waiting, &format!("{} timers run out at once. ", waiting.len()));
-    }
-}
-
-/// Stops at the first refusal, which the lab then shows in place of the `confirmation`.
-fn fire_election_timers(state: &LabState, servers: &[&NodeView], confirmation: &str) {
-    let mut timers = servers.iter().filter_map(|server| Some((server.id, server.election_timer?.name)));
-    if timers.all(|(id, timer)| state.apply_action(Action::Expire { target: id.into(), timer: timer.to_owned() })) {
-        state.notice.set(confirmation.to_owned());
-    }
 }

@@ -2,12 +2,14 @@
 
 use leptos::prelude::*;
 use model::view::BranchView;
-use viz::dom::number::whole_ms;
-use viz::lab::state::{LabState, branch_letter};
+use pictures::number::whole_ms;
+use pictures::timeline::runs::branch_letter;
+use viz::figure::command::DetailsCommand;
+use viz::lab::branches::edit_branches;
+use viz::lab::jumps::Landmark;
+use viz::lab::state::LabState;
 use viz::panels::diagram::draw_diagram;
-use viz::stage::command::{DetailsCommand, Landmark};
-use viz::stage::timeline::runs::edit_branches;
-use viz::stage::timeline::{draw_lanes_overlay, draw_static_lanes};
+use viz::panels::lanes::{draw_lanes_overlay, draw_static_lanes};
 
 use crate::components::context::use_lab;
 use crate::components::widgets::{Icon, Picture, aria_bool, target_value};
@@ -15,7 +17,7 @@ use crate::components::widgets::{Icon, Picture, aria_bool, target_value};
 #[component]
 pub(super) fn MessagesSheet() -> impl IntoView {
     let lab = use_lab();
-    let follows = move || lab.with(|state| state.zoomed_span.get().is_none());
+    let follows = move || lab.with(|state| state.focus.zoomed_span.get().is_none());
     view! {
         <div class="time-head">
             <p class="time-says">

@@ -4,9 +4,8 @@ use leptos::prelude::*;
 use model::Op;
 use model::op::ReadMode;
 use model::settings::LiveSetting;
+use pictures::words;
 use sim::{Action, ProcessId};
-use viz::lab::snapshot::Snapshot;
-use viz::stage::words;
 
 use super::entries::{
     ActionOrInputError, Entry, Field, Reason, Row, Select, TARGET_GONE_MESSAGE, owned_select_options,
@@ -129,13 +128,4 @@ pub(super) fn RequestRows(client: Signal<Option<ProcessId>>, #[prop(optional)] i
             <Entry id="get" label="Read" submit=true action=read/>
         </Row>
     }
-}
-
-/// Returns the client for a request to a server: one with a link to it, preferably an uncut one, and its target.
-pub(super) fn client_for_server(snapshot: &Snapshot, server: ProcessId) -> Option<ProcessId> {
-    let ranked = snapshot.view.clients.iter().rev().filter_map(|client| {
-        let link = snapshot.view.links.iter().find(|link| (link.a, link.b) == (server, client.id))?;
-        Some(((!link.is_cut(), client.target_server == Some(server)), client.id))
-    });
-    ranked.max_by_key(|(rank, _)| *rank).map(|(_, id)| id)
 }

@@ -3,12 +3,12 @@
 use leptos::context::Provider;
 use leptos::prelude::*;
 use model::Op;
+use pictures::snapshot::Selection;
 use sim::{Action, Share, Span};
 use viz::dom::sight;
+use viz::figure::command::Command;
 use viz::forms::quantity;
-use viz::lab::state::Selection;
 use viz::panels::menu;
-use viz::stage::command::Command;
 
 use crate::components::context::use_lab;
 use crate::components::widgets::target_value;
@@ -66,9 +66,7 @@ pub(super) fn Entry(
     let (lab, MenuError(error), DisabledReason(reason)) = (use_lab(), expect_context(), expect_context());
     let perform = move |event: leptos::ev::MouseEvent| {
         event.prevent_default();
-        let act =
-            |action| lab.update(|state| if state.apply_action(action) { Ok(()) } else { Err(state.notice.get()) });
-        match action.run(()).map_err(str::to_owned).and_then(act) {
+        match action.run(()).map_err(str::to_owned).and_then(|action| lab.act(action)) {
             Ok(()) => {
                 let handle = lab.handle();
                 menu::close(&handle);

@@ -11,14 +11,15 @@ mod server;
 use core::cell::RefCell;
 
 use leptos::prelude::*;
+use pictures::snapshot::Selection;
+use pictures::words;
 use viz::dom::events::closest;
 use viz::dom::page::focus;
-use viz::lab::state::{LabState, Selection};
+use viz::figure::command::Command;
+use viz::figure::handle::LabHandle;
+use viz::lab::state::LabState;
 use viz::live::menus::position_full_menu;
 use viz::panels::menu::{self, MenuState};
-use viz::stage::command::Command;
-use viz::stage::handle::LabHandle;
-use viz::stage::words;
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlInputElement, KeyboardEvent};
 
@@ -37,7 +38,7 @@ pub(crate) fn open(handle: &LabHandle, target: Selection, at: Option<(f64, f64)>
     let Some(place) = handle.find(".menu-place").filter(|_| menu.target.get_untracked() != Some(target)) else {
         return;
     };
-    state.playing.set(false);
+    state.playback.playing.set(false);
     if target != Selection::Nothing {
         state.select(target);
     }
@@ -120,7 +121,7 @@ fn on_key(handle: &LabHandle, event: &KeyboardEvent) {
 
 /// Focuses the first entry. On a phone it skips text fields, whose keyboard would cover the menu.
 fn focus_first_entry(state: &LabState, menu: &Element) {
-    let skipped = if state.viewport.get_untracked().is_narrow() { ".menu-head *, input" } else { ".menu-head *" };
+    let skipped = if state.sizes.viewport.get_untracked().is_narrow() { ".menu-head *, input" } else { ".menu-head *" };
     let first = focusable_controls(menu).into_iter().find(|control| control.matches(skipped) == Ok(false));
     focus(first.as_ref().unwrap_or(menu));
     first.as_ref().and_then(JsCast::dyn_ref).map(HtmlInputElement::select);

@@ -2,11 +2,11 @@
 
 use leptos::prelude::*;
 use model::view::{LinkView, MessageView};
+use pictures::snapshot::Selection;
+use pictures::words;
 use sim::{Action, Latency, LinkOverride, MessageSelector, MsgId, ProcessId, Share, Span, Target};
+use viz::figure::command::ToolCommand;
 use viz::forms::quantity;
-use viz::lab::state::Selection;
-use viz::stage::command::ToolCommand;
-use viz::stage::words;
 
 use super::entries::{
     ActionOrInputError, Entry, Field, NumberField, OpenButton, Reason, Row, Select, TARGET_GONE_MESSAGE,

@@ -5,14 +5,14 @@ use model::Op;
 use model::chunks::AnyConfig as _;
 use model::op::Admin;
 use model::view::{NodeView, Status};
+use pictures::snapshot::Selection;
+use pictures::words;
 use sim::{Action, ClockChange, ProcessId};
 use viz::dom::sight;
-use viz::lab::state::Selection;
+use viz::figure::command::ToolCommand;
 use viz::panels::menu;
-use viz::stage::command::ToolCommand;
-use viz::stage::words;
 
-use super::client::{RequestRows, client_for_server};
+use super::client::RequestRows;
 use super::entries::{Entry, Field, NumberField, OpenButton, Reason, Row, Select, TARGET_GONE_MESSAGE};
 use crate::components::context::{LabContext, use_lab};
 
@@ -89,7 +89,7 @@ pub(super) fn ServerMenu(id: ProcessId) -> impl IntoView {
         <TimerAndClockRows server/>
         <DiskRows server/>
         <OperatorRows server/>
-        <RequestRows client=Signal::derive(move || lab.with(|state| client_for_server(&state.snapshot.get(), id))) is_for_server=true/>
+        <RequestRows client=Signal::derive(move || lab.with(|state| state.snapshot.get().client_for_server(id))) is_for_server=true/>
         <Row when=!peers.is_empty()>
             <label>"Its link to "<Select field=peer name="peer" label="The other end of the link" options=peers/></label>
             <OpenButton target=link submit=true/>

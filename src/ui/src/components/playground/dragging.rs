@@ -2,11 +2,11 @@
 
 use leptos::ev;
 use leptos::prelude::*;
+use pictures::canvas::{Point, point};
+use pictures::stage::layout_of;
 use sim::ProcessId;
-use viz::canvas::{Point, point};
 use viz::dom::events::{closest, closest_process};
 use viz::live::input::pointer::stage_position;
-use viz::stage::picture::scene_of;
 use web_sys::{KeyboardEvent, PointerEvent};
 
 use super::session::Playground;
@@ -69,7 +69,7 @@ impl Dragging {
             closest_process(event, PROCESS_SELECTOR).filter(|_| event.button() == 0 && event.is_primary())?,
             self.playground.lab().ok()?,
         );
-        let (at, centre) = (stage_position(&lab, event)?, scene_of(&lab.state).position(process));
+        let (at, centre) = (stage_position(&lab, event)?, layout_of(&lab.state.facts()).position(process));
         let (origin, offset) = ((event.client_x(), event.client_y()), point(at.x - centre.x, at.y - centre.y));
         self.drag.set_value(Some(Drag { pointer: event.pointer_id(), process, origin, offset, is_moving: false }));
         Some(())

@@ -6,14 +6,13 @@ use leptos::task::spawn_local;
 use model::dials;
 use model::scenario::{CLIENTS_MAX, NODES_MAX};
 use model::settings::{Dial, Setting};
-use model::words::capitalize;
-use model::words::with_commas;
+use model::words::{capitalize, with_commas};
 use registry::Scenario;
 use sim::Span;
 use viz::dom::page::{attribute, find_all};
+use viz::figure::command::DetailsCommand;
 use viz::lab::sheet::Sheet;
 use viz::playground::sentence::{self, EditableWord};
-use viz::stage::command::DetailsCommand;
 
 use super::popover::Popover;
 use super::session::{EditResult, Playground};

@@ -80,16 +80,16 @@ fn mount_components(playground: Playground) {
         playground.remounted.track();
         let Ok(lab) = playground.lab() else { return };
         lab.state.scenario_changed.track();
-        lab.state.selection.track();
-        lab.state.picked_sides.track();
-        lab.state.viewport.track();
-        lab.state.playing.track();
+        lab.state.focus.selection.track();
+        lab.state.cut_tools.picked_sides.track();
+        lab.state.sizes.viewport.track();
+        lab.state.playback.playing.track();
         let _ = playground.edit(|_| Ok(()));
     });
     // Details take room from the lab, which is fitted to it as to a window.
     Effect::new(move |had_details: Option<bool>| {
         playground.remounted.track();
-        let has_details = playground.lab().is_ok_and(|lab| lab.state.open_sheet.get().is_some());
+        let has_details = playground.lab().is_ok_and(|lab| lab.state.details.open_sheet.get().is_some());
         if has_details != had_details.unwrap_or_default() {
             if has_details && matches_media("(min-width: 61.01rem)") {
                 window().scroll_to_with_x_and_y(0.0, 0.0);

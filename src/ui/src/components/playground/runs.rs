@@ -4,8 +4,8 @@ use core::time::Duration;
 
 use leptos::ev;
 use leptos::prelude::*;
+use pictures::number::whole_ms;
 use registry::ProtocolConfig;
-use viz::dom::number::whole_ms;
 use viz::dom::page::decode_base64url;
 use viz::playground::places::Places;
 use wasm_bindgen::{JsCast, JsValue};

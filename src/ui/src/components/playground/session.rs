@@ -9,13 +9,18 @@ use maud::{Markup, html};
 use model::op::Admin;
 use model::words::capitalize;
 use model::{Op, dials};
+use pictures::canvas::{Point, point};
+use pictures::layout::Layout;
+use pictures::snapshot::Selection;
+use pictures::words;
 use registry::Scenario;
 use sim::{Action, ProcessId, Span, Time};
-use viz::canvas::{Point, point};
 use viz::dom::events::with_current_figure;
 use viz::dom::page::{attribute, decode_base64url, find, find_in_page};
+use viz::figure::command::DetailsCommand;
+use viz::figure::handle::LabHandle;
 use viz::lab::sheet::Sheet;
-use viz::lab::state::{LabState, Selection};
+use viz::lab::state::LabState;
 use viz::live::mount::{mount_lab, mounted_handle};
 use viz::live::{frame, motion};
 use viz::playground::hints::draw_usage_hints;
@@ -25,10 +30,6 @@ use viz::playground::presentation;
 use viz::playground::resize::{self, ResizedScenario};
 use viz::playground::sentence::{Sentence, spell_count_with_noun};
 use viz::ssr::rows::STAGE_OVERLAY_PART;
-use viz::stage::command::DetailsCommand;
-use viz::stage::handle::LabHandle;
-use viz::stage::layout::Scene;
-use viz::stage::words;
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement};
 
@@ -38,8 +39,6 @@ const REPLAYED_MESSAGE: &str = "Replayed from 0 with your changes.";
 const STOPPED_MESSAGE: &str = "This lab has stopped. Start again to bring it back.";
 const NO_LEADER_MESSAGE: &str = "Only a leader can change the membership. Play on until there is one.";
 const UNDO_MAX: usize = 100;
-/// How long the playground plays by itself at most, in µs of real time.
-const INTRO_US: u64 = 4_800_000;
 
 /// The result of an edit. An error is a sentence for the reader.
 pub(super) type EditResult = Result<(), String>;
@@ -180,12 +179,12 @@ impl Playground {
         state.snapshot.get_untracked().leader().ok_or(NO_LEADER_MESSAGE)?;
         let (recast, spare) = resize::with_spare_server(&state.scenario.scenario())?;
         self.replay_with_processes(recast, false)?;
-        send_admin_to_leader(&self.lab()?.state, Admin::AddVoter(spare))
+        send_admin_to_leader(&self.lab()?, Admin::AddVoter(spare))
     }
 
     pub(super) fn remove_server(self) -> EditResult {
-        let state = self.lab()?.state;
-        send_admin_to_leader(&state, Admin::Remove(state.selected_server().ok_or("Select a server first.")?))
+        let lab = self.lab()?;
+        send_admin_to_leader(&lab, Admin::Remove(lab.state.selected_server().ok_or("Select a server first.")?))
     }
 
     pub(super) fn select_process(self, process: Option<ProcessId>) -> EditResult {
@@ -197,7 +196,7 @@ impl Playground {
     pub(super) fn start_drag(self, process: ProcessId) -> EditResult {
         let state = self.lab()?.state;
         let mut map = map_for_dragging(&state, process)?;
-        map.frozen_transform = Some(map.transform_to_fit(state.viewport.get_untracked()));
+        map.frozen_transform = Some(map.transform_to_fit(state.sizes.viewport.get_untracked()));
         map::set_current(Some(map));
         self.select_process(Some(process))
     }
@@ -205,7 +204,7 @@ impl Playground {
     pub(super) fn drag_to(self, at: Point) -> EditResult {
         let state = self.lab()?.state;
         if let (Some(mut map), Some(process)) = (map::current(), selected_process_untracked(&state)) {
-            map.drag_process(process, state.viewport.get_untracked(), at);
+            map.drag_process(process, state.sizes.viewport.get_untracked(), at);
             show_map(&state, Some(map));
         }
         Ok(())
@@ -228,7 +227,7 @@ impl Playground {
         let state = self.lab()?.state;
         let process = selected_process_untracked(&state).ok_or("Select a node first.")?;
         let mut map = map_for_dragging(&state, process)?;
-        map.nudge_process(process, state.viewport.get_untracked(), point(x, y))
+        map.nudge_process(process, state.sizes.viewport.get_untracked(), point(x, y))
             .then_some(())
             .ok_or("There’s no room to move it that way.")?;
         self.apply_map_positions(map.places)
@@ -274,7 +273,7 @@ impl Playground {
         announce_new_rows(figure);
         if let Some(old) = old {
             let lab = self.lab()?;
-            lab.state.set_slowdown(old.slowdown.get_untracked());
+            lab.state.set_slowdown(old.playback.slowdown.get_untracked());
             if old.shows_sheet(Sheet::Settings) {
                 lab.send(DetailsCommand::ShowSheet(Sheet::Settings));
             }
@@ -301,34 +300,17 @@ impl Playground {
         Ok(())
     }
 
-    /// Replays with other processes. Distance still is delay if they are few enough. A ring is laid out again if it `may_move`.
-    fn replay_with_processes(
-        self,
-        ResizedScenario { mut scenario, old_ids: was, dropped_actions: left_out }: ResizedScenario,
-        may_move: bool,
-    ) -> EditResult {
+    /// Replays with other processes. See [`ResizedScenario::lay_out`] for `may_move`.
+    fn replay_with_processes(self, mut resized: ResizedScenario, may_move: bool) -> EditResult {
         let old = self.lab()?.state.scenario.scenario();
-        if scenario == old {
+        if resized.scenario == old {
             return Ok(());
         }
         let (start, _) = self.default_lab_for(old.protocol.name())?;
-        let own = map::current().map(|map| map.places).filter(|places| places.matches_delays(&old));
-        let was_crowd = places::placed_count(&old) == 0 && old.network.links.is_empty();
-        let places = match &own {
-            Some(own) if !may_move || Places::on_ring(&old).as_ref() != Some(own) => {
-                own.resized(&scenario, |nth| was[nth])
-            }
-            Some(_) => Places::on_ring(&scenario),
-            None => Places::on_ring(&scenario).filter(|_| was_crowd && !start.scenario.network.links.is_empty()),
-        };
-        if own.is_some() {
-            places::reset_link_latencies(&mut scenario);
-        }
-        if let Some(places) = &places {
-            places.apply_delays(&mut scenario);
-        }
-        self.reopen_at_current_time(&scenario, places)?;
-        self.set_status(&match left_out {
+        let shown = map::current().map(|map| map.places);
+        let places = resized.lay_out(&old, shown, &start.scenario, may_move);
+        self.reopen_at_current_time(&resized.scenario, places)?;
+        self.set_status(&match resized.dropped_actions {
             0 => REPLAYED_MESSAGE.to_owned(),
             acts => [REPLAYED_MESSAGE, " ", &capitalize(&spell_count_with_noun(acts, "action")), " no longer applied."]
                 .concat(),
@@ -340,7 +322,11 @@ impl Playground {
     fn reopen_at_current_time(self, scenario: &Scenario, places: Option<Places>) -> EditResult {
         let old = self.lab()?.state;
         self.open_scenario(scenario, old.now(), places)?;
-        self.lab()?.state.playing.set(old.playing.get_untracked() && old.play_until.get().is_none());
+        self.lab()?
+            .state
+            .playback
+            .playing
+            .set(old.playback.playing.get_untracked() && old.playback.play_until.get().is_none());
         Ok(())
     }
 
@@ -357,7 +343,7 @@ impl Playground {
                 .into_iter()
                 .map(|(to, delay)| format!("{delay} to {}", names[to.index()]))
                 .collect();
-            state.announcement.set(format!("{}: {}.", names[from.index()], delays.join(", ")));
+            state.feedback.announcement.set(format!("{}: {}.", names[from.index()], delays.join(", ")));
         }
         Ok(())
     }
@@ -447,10 +433,10 @@ impl Playground {
             (state.snapshot.get_untracked(), state.scenario.scenario(), selected_process_untracked(state));
         self.set_inner_html_at(
             "[data-map]",
-            &map::draw_overlay(state, &scenario, state.viewport.get_untracked(), process, "is-live"),
+            &map::draw_overlay(state, &scenario, state.sizes.viewport.get_untracked(), process, "is-live"),
         );
         if self.find_element("[data-hints]").is_some() {
-            self.set_inner_html_at("[data-hints]", &draw_usage_hints(state, state.viewport.get_untracked()));
+            self.set_inner_html_at("[data-hints]", &draw_usage_hints(state, state.sizes.viewport.get_untracked()));
         }
         let reconfigures = state.with_run(|run| run.supports(&Op::Admin(Admin::Remove(ProcessId(0)))));
         self.selection.set(SelectionTools {
@@ -488,25 +474,24 @@ impl ScenarioWithMap {
 }
 
 /// Gives the leader an operator's command, and plays on.
-fn send_admin_to_leader(state: &LabState, admin: Admin) -> EditResult {
-    let to = state.snapshot.get_untracked().leader().ok_or(NO_LEADER_MESSAGE)?.id.into();
-    state
-        .apply_action(Action::Request { to, op: Op::Admin(admin) })
-        .then(|| state.playing.set(true))
-        .ok_or_else(|| state.notice.get_untracked())
+fn send_admin_to_leader(lab: &LabHandle, admin: Admin) -> EditResult {
+    let to = lab.state.snapshot.get_untracked().leader().ok_or(NO_LEADER_MESSAGE)?.id.into();
+    lab.act(Action::Request { to, op: Op::Admin(admin) })?;
+    lab.state.playback.playing.set(true);
+    Ok(())
 }
 
 fn selected_process_untracked(state: &LabState) -> Option<ProcessId> {
-    match state.selection.get_untracked() {
-        Selection::Process(id) if state.picked_sides.with_untracked(Option::is_none) => Some(id),
+    match state.focus.selection.get_untracked() {
+        Selection::Process(id) if state.cut_tools.picked_sides.with_untracked(Option::is_none) => Some(id),
         _ => None,
     }
 }
 
 /// The map on which a process can be moved: the one that is shown, or one that is traced from the stage.
 fn map_for_dragging(state: &LabState, id: ProcessId) -> Result<Map, String> {
-    let scene = || Scene::of(&state.snapshot.get_untracked().view, state.viewport.get_untracked());
-    match map::current().or_else(|| Map::from_scene(&scene(), &state.scenario.scenario())) {
+    let layout = || Layout::of(&state.snapshot.get_untracked().view, state.sizes.viewport.get_untracked());
+    match map::current().or_else(|| Map::from_layout(&layout(), &state.scenario.scenario())) {
         Some(map) if id.index() < map.places.points.len() => Ok(map),
         Some(_) => Err("Clients can be moved when there are six or fewer.".to_owned()),
         None => Err("Nodes can be moved when there are nine or fewer.".to_owned()),
@@ -527,25 +512,14 @@ fn render_map_placeholder(_: &LabState, part: &str) -> Markup {
     html! { @if part == STAGE_OVERLAY_PART { div.map-over data-map {} } }
 }
 
-/// Plays for a few seconds, up to the last response that a client gets in them; not for a reader who wants no motion.
+/// Plays for a few seconds, unless the reader wants no motion.
 fn play_intro(state: &LabState) {
-    if state.reduced_motion.get() {
+    if state.playback.reduced_motion.get() {
         return;
     }
-    let (now, slowed) = (state.now(), state.slowdown.get_untracked());
-    let end = now + Span(INTRO_US.checked_div(slowed.into()).unwrap_or(5 * INTRO_US));
+    let (now, slowed) = (state.now(), state.playback.slowdown.get_untracked());
     let scenario = state.scenario.scenario();
-    let asks = |act: &sim::Scheduled<_>| matches!(act.action, Action::Request { .. });
-    let mut answered = None;
-    if scenario.protocol.has_kv_clients()
-        && (scenario.script.iter().any(asks) || scenario.clients.iter().any(|client| client.op_interval.is_some()))
-    {
-        let mut ahead = scenario.start_unchecked();
-        ahead.seek(end);
-        answered =
-            ahead.op_history().into_iter().filter_map(|record| Some(record.completion?.0)).filter(|at| *at > now).max();
-    }
     if now < scenario.until {
-        state.play_to(Some((answered.unwrap_or(end), slowed)));
+        state.play_to(Some((presentation::intro_end(&scenario, now, slowed), slowed)));
     }
 }

@@ -2,6 +2,7 @@
 //!
 //! It runs in the projector's window, as the chunk `remote`, which `room/screen.js` calls.
 
+use pictures::words::split_sentences;
 use serde::Serialize;
 use viz::dom::page::{attribute, document, find, find_all};
 use wasm_bindgen::JsCast;
@@ -125,20 +126,6 @@ fn collect_sentences(parent: &Node, inputs: &[Input], sentences: &mut Vec<Vec<Pr
             collect_sentences(&node, inputs, sentences);
         }
     }
-}
-
-/// Splits text at the spaces after a sentence's last mark, unless a lower-case letter follows, as after `e.g.`.
-fn split_sentences(text: &str) -> Vec<&str> {
-    let (mut sentences, mut start) = (Vec::new(), 0);
-    for (mark, _) in text.match_indices(['.', '?', '!']) {
-        let rest = text[mark + 1..].trim_start();
-        if mark + 1 + rest.len() < text.len() && !rest.starts_with(|letter: char| letter.is_ascii_lowercase()) {
-            sentences.push(&text[start..=mark]);
-            start = text.len() - rest.len();
-        }
-    }
-    sentences.push(&text[start..]);
-    sentences
 }
 
 fn press(figure: &Element, nth: usize) {

@@ -1,12 +1,14 @@
 //! The attack on the script: its verdict, the known traps, and the generated runs.
 
-use labs::attack::{Outcome, RUN_COUNTS};
+use attacks::progress::count_with_noun;
+use attacks::repair::ExerciseKind;
+use attacks::{Outcome, RUN_COUNTS};
 use leptos::prelude::*;
 use registry::scripts::NO_ERRORS;
 
 use super::script::Warnings;
 use super::workbench::Workbench;
-use crate::components::attack::{Tiles, count_with_noun};
+use crate::components::attack::Tiles;
 use crate::components::widgets::Icon;
 
 #[component]
@@ -108,7 +110,9 @@ fn verdict_sentence(bench: Workbench) -> (bool, String) {
         }
         None if progress.is_running => "Attacking…".to_owned(),
         None if bench.syntax_error.read().is_some() => "Fix the syntax error first.".to_owned(),
-        None if progress.runs.is_empty() && bench.is_stage => "Attack your script to test it.".to_owned(),
+        None if progress.runs.is_empty() && bench.kind == ExerciseKind::RaftStage => {
+            "Attack your script to test it.".to_owned()
+        }
         None if progress.runs.is_empty() => "Attack the script to see how it fails.".to_owned(),
         None if bench.is_attack_stale() => "You’ve changed the script. Attack it again.".to_owned(),
         None if broken > 0 && progress.found.as_ref().is_some_and(|found| found.promise == NO_ERRORS) => {

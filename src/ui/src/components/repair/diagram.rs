@@ -1,13 +1,14 @@
 //! A run as a sequence diagram, with a row for each step and what it writes.
 
+use attacks::repair::Cursor;
 use leptos::prelude::*;
 use model::view::sequence::{Field, Sequence, Step, StepKind};
+use pictures::scenes::draw_step_row;
 use sim::ProcessId;
 use viz::dom::page::{find, find_in_page};
-use viz::stage::scenes::draw_step_row;
 use web_sys::KeyboardEvent;
 
-use super::workbench::{Cursor, Workbench};
+use super::workbench::Workbench;
 
 /// The most changes that a row shows. The state under the diagram has all of them.
 const CHANGES_SHOWN: usize = 2;

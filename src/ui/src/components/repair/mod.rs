@@ -45,7 +45,7 @@ fn mount_components() -> Option<()> {
     let was_solved = find_in_page("[aria-current][data-solved]").is_some();
     match bench.request_linked_script() {
         true => {}
-        false if was_solved => bench.start_attack(labs::attack::RUN_COUNTS[0]),
+        false if was_solved => bench.start_attack(attacks::RUN_COUNTS[0]),
         false => bench.replay_with_current_script(),
     }
     Some(())

@@ -24,7 +24,7 @@ pub(super) fn mount_shared_parts(bench: Workbench, root: Element, tabs: &'static
         if event.key() == "Enter" && (event.ctrl_key() || event.meta_key()) {
             event.prevent_default();
             event.stop_propagation();
-            bench.start_attack(labs::attack::RUN_COUNTS[0]);
+            bench.start_attack(attacks::RUN_COUNTS[0]);
         }
     });
     Effect::new(move || {

@@ -1,10 +1,11 @@
 //! The run that is shown: its diagram, the buttons that step through it, and the node's state at the playhead.
 
+use attacks::repair::{Cursor, Origin, Replay};
 use leptos::prelude::*;
-use model::view::sequence::{Field, StateChange, Step};
+use model::view::sequence::{Field, Step};
 
 use super::diagram::{request_colour_class, sequence_diagram_view};
-use super::workbench::{Cursor, Origin, Replay, Workbench};
+use super::workbench::Workbench;
 use crate::components::attack::inline_code_view;
 use crate::components::widgets::Icon;
 
@@ -12,11 +13,11 @@ use crate::components::widgets::Icon;
 pub(super) fn RunPanel(bench: Workbench) -> impl IntoView {
     let (replay, cursor) = (bench.replay, bench.cursor);
     let button = move |label: &'static str, icon, by_line: bool, forward: bool| {
-        let next = move || stepped_cursor(replay.read().as_ref()?, cursor.get(), by_line, forward);
+        let next = move || replay.read().as_ref()?.stepped_cursor(cursor.get(), by_line, forward);
         step_button(label, icon, Signal::derive(next), cursor)
     };
     let sentence = move || match &*replay.read() {
-        Some(replay) => sentence_at(replay, cursor.get()),
+        Some(replay) => replay.sentence_at(cursor.get()),
         None if bench.progress.read().is_running => Some("A run appears here as soon as one fails.".to_owned()),
         None => {
             bench.syntax_error.read().as_ref().map(|_| "A run appears here once the syntax error is fixed.".to_owned())
@@ -62,40 +63,6 @@ fn replay_title(bench: Workbench, replay: &Replay) -> String {
             trap.unwrap_or_else(|| format!("Run {number}{}", if replay.violation.is_some() { ", shrunk" } else { "" }))
         }
     }
-}
-
-/// Returns the playhead one step or one line away, unless the run ends there.
-fn stepped_cursor(replay: &Replay, Cursor { step, line }: Cursor, by_line: bool, forward: bool) -> Option<Cursor> {
-    let stops_of = |step: usize| {
-        let lines = replay
-            .state_change_at(Cursor { step, line: None })
-            .filter(|_| by_line)
-            .map_or(0, |state| state.lines.len());
-        let lines = (0..lines).map(Some).chain((!by_line).then_some(None));
-        lines.map(move |line| Cursor { step, line })
-    };
-    let mut stops = (0..replay.sequence.steps.len()).flat_map(stops_of);
-    let now = (step, line.filter(|_| by_line));
-    if forward {
-        stops.find(|stop| (stop.step, stop.line) > now)
-    } else {
-        stops.rfind(|stop| (stop.step, stop.line) < now)
-    }
-}
-
-fn sentence_at(replay: &Replay, cursor: Cursor) -> Option<String> {
-    let Some(nth) = cursor.line else {
-        let silence = replay.missing_answer_text().filter(|_| cursor.step + 1 == replay.sequence.steps.len());
-        return silence.or_else(|| Some(replay.step_at(cursor)?.sentence.clone()));
-    };
-    line_sentence(replay, replay.state_change_at(cursor)?, nth)
-}
-
-/// Quotes the nth line that a handler ran.
-pub(super) fn line_sentence(replay: &Replay, state: &StateChange, nth: usize) -> Option<String> {
-    let number = state.lines.get(nth)?.line;
-    let text = replay.source.lines().nth(number as usize - 1)?.trim().replace('`', "'");
-    Some(format!("{} runs line {number}: `{text}`", replay.sequence.names.get(state.node.index())?))
 }
 
 /// Shows the node of the playhead's step, or else of the last step that has one, as it is afterwards.

@@ -2,6 +2,7 @@
 
 use core::time::Duration;
 
+use attacks::repair::{ExerciseKind, Origin};
 use leptos::ev;
 use leptos::prelude::*;
 use model::view::sequence::Warning;
@@ -10,7 +11,7 @@ use viz::dom::page::{field_value, find_in_page};
 use wasm_bindgen::{JsCast, JsValue};
 use web_sys::{Element, Event, HtmlInputElement};
 
-use super::workbench::{Origin, Pane, Workbench};
+use super::workbench::{Pane, Workbench};
 use crate::components::attack::inline_code_view;
 use crate::components::mounting::listen;
 use crate::components::widgets::{Icon, ScriptConsent};
@@ -47,7 +48,8 @@ pub(super) fn connect_editor(bench: Workbench) {
         let warned: Vec<String> = bench.current_warnings().iter().map(|warning| warning.line.to_string()).collect();
         // A Raft's handlers are longer than the editor, and all start at the same lines.
         let last_change = lines.iter().rfind(|line| line.fields.iter().any(|field| field.has_changed));
-        let in_sight = if bench.is_stage { last_change.or_else(|| lines.last()) } else { lines.first() };
+        let in_sight =
+            if bench.kind == ExerciseKind::RaftStage { last_change.or_else(|| lines.last()) } else { lines.first() };
         let marks = [
             ("data-in-sight", in_sight.map(|step| step.line.to_string()).unwrap_or_default()),
             ("data-warned", warned.join(" ")),
@@ -84,7 +86,7 @@ fn replace_script(bench: Workbench, new: &str, keeps_as_latest: bool) {
     if old != new && !bench.is_stock_script(&old) {
         if keeps_as_latest {
             earlier.insert(0, old);
-            if !bench.is_stage {
+            if bench.kind == ExerciseKind::Repair {
                 earlier.truncate(EARLIER_MAX);
             }
         } else {
@@ -113,7 +115,7 @@ pub(super) fn ScriptTools(bench: Workbench, #[prop(optional)] children: Option<C
     let reset = move |_| replace_script(bench, &bench.exercise.get_value().script, true);
     let restore = move |_| _ = earlier_versions().first().map(|version| replace_script(bench, version, false));
     let restore_label = move || {
-        if bench.is_stage && !bench.is_stock_script(&bench.source.read()) {
+        if bench.kind == ExerciseKind::RaftStage && !bench.is_stock_script(&bench.source.read()) {
             "Swap for an earlier one"
         } else {
             "Bring my script back"
@@ -139,7 +141,7 @@ pub(super) fn ScriptTools(bench: Workbench, #[prop(optional)] children: Option<C
         <p class="repair-error" role="status">{error}</p>
         <Warnings bench/>
         <div class="repair-tools">
-            <button class="btn is-main repair-attack-narrow" type="button" on:click=move |_| bench.start_attack(labs::attack::RUN_COUNTS[0])>"Attack it"</button>
+            <button class="btn is-main repair-attack-narrow" type="button" on:click=move |_| bench.start_attack(attacks::RUN_COUNTS[0])>"Attack it"</button>
             <span class="repair-keys" id="editor-keys">"Tab indents. Esc, then Tab, leaves the editor."</span>
             <button class="btn is-quiet" type="button" hidden=move || !has_earlier.get() on:click=restore>{restore_label}</button>
             <button class="btn is-quiet" type="button" aria-disabled=move || is_original().then_some("true") on:click=reset>"Reset the script"</button>

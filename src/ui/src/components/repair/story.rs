@@ -1,12 +1,12 @@
 //! The run in a few sentences; or, once the script survives, what that does and doesn't show.
 
-use labs::attack::{FaultGroup, RUN_COUNTS};
+use attacks::repair::{Cursor, ExerciseKind, Origin, Replay};
+use attacks::{FaultGroup, RUN_COUNTS};
 use leptos::prelude::*;
 use leptos::task::spawn_local;
-use model::words::capitalize;
-use model::words::{join_with_and, with_commas};
+use model::words::{capitalize, join_with_and, with_commas};
 
-use super::workbench::{Cursor, Origin, Pane, Replay, Workbench};
+use super::workbench::{Pane, Workbench};
 use crate::components::attack::{ShrinkRows, inline_code_view};
 use crate::components::saving::copy_to_clipboard;
 
@@ -38,7 +38,7 @@ pub(super) fn Story(
     let title = match (&violation, origin) {
         (Some(_), _) => "What went wrong",
         (None, Origin::SameFaults) => "This run passes now",
-        (None, Origin::Example) if bench.is_stage => "Without faults",
+        (None, Origin::Example) if bench.kind == ExerciseKind::RaftStage => "Without faults",
         (None, _) => "What happened",
     };
     let starts: Vec<usize> = sequence.story.iter().map(|(step, _)| *step as usize).collect();
@@ -65,8 +65,9 @@ pub(super) fn Story(
             if copied.await { _ = note.try_set("Copied, with your script.") } else { _ = link.try_set(Some(address)) }
         });
     };
-    let has_shrunk =
-        !is_error && !bench.is_stage && matches!(origin, Origin::FirstFailure | Origin::Numbered(_) | Origin::Unshrunk);
+    let has_shrunk = !is_error
+        && bench.kind == ExerciseKind::Repair
+        && matches!(origin, Origin::FirstFailure | Origin::Numbered(_) | Origin::Unshrunk);
     view! {
         <header>
             <h2>{title}</h2><span role="status">{note}</span>

@@ -1,15 +1,16 @@
 //! The state of a repair's page, and its jobs for the worker.
 
-use labs::attack::repair::{Exercise, Task, add_warnings};
-use labs::attack::{Outcome, Report, Violation, decode_message, encode_message};
+use attacks::progress::Progress;
+use attacks::repair::{Cursor, Exercise, ExerciseKind, Origin, Replay, Task, add_warnings};
+use attacks::{Outcome, Report, decode_message, encode_message};
 use leptos::prelude::*;
-use model::view::sequence::{Sequence, StateChange, Step, Warning};
-use registry::scripts::{NO_ERRORS, PROGRESS};
+use model::view::sequence::{Step, Warning};
+use registry::scripts::NO_ERRORS;
 use sim::Span;
 use viz::dom::page::{attribute, field_value, find, matches_media};
 use web_sys::{Element, Event};
 
-use crate::components::attack::{AttackWorker, Progress};
+use crate::components::attack::AttackWorker;
 
 /// From this width on, the script, the attack and the run are all in sight.
 const WIDE_MEDIA_QUERY: &str = "(min-width: 61.01rem)";
@@ -26,77 +27,10 @@ pub(super) enum Pane {
     Reference,
 }
 
-/// Where the run that is shown comes from.
-#[derive(Clone, Copy, PartialEq, Eq)]
-pub(super) enum Origin {
-    Example,
-    FirstFailure,
-    /// A tile or a trap, by its number.
-    Numbered(u32),
-    /// A row of the shrinking.
-    Unshrunk,
-    Link,
-    /// Any of them but the example, after an edit.
-    SameFaults,
-}
-
-/// A run of the script.
-#[derive(Clone, PartialEq)]
-pub(super) struct Replay {
-    pub(super) encoded_run: String,
-    pub(super) source: String,
-    pub(super) origin: Origin,
-    /// The task that plays it again, with any script.
-    pub(super) task: Task,
-    pub(super) sequence: Sequence,
-    /// What went wrong in it, if anything did.
-    pub(super) violation: Option<Violation>,
-}
-
-/// The playhead: a step, and perhaps one of the lines that its handler ran.
-#[derive(Clone, Copy, Default, PartialEq, Eq)]
-pub(super) struct Cursor {
-    pub(super) step: usize,
-    pub(super) line: Option<usize>,
-}
-
-impl Cursor {
-    /// Points at none of the run's steps.
-    pub(super) const NONE: Self = Self { step: usize::MAX, line: None };
-}
-
-impl Replay {
-    /// Whether a Raft's only failure is that it gets nowhere in the example, as with any script that isn't finished.
-    pub(super) fn is_unfinished_example(&self) -> bool {
-        self.origin == Origin::Example
-            && self.violation.as_ref().is_some_and(|it| it.property.as_deref() == Some(PROGRESS))
-    }
-
-    pub(super) fn step_at(&self, cursor: Cursor) -> Option<&Step> {
-        self.sequence.steps.get(cursor.step)
-    }
-
-    /// Returns what went wrong, if that is a missing answer, which has no step of its own.
-    pub(super) fn missing_answer_text(&self) -> Option<String> {
-        self.violation_text().filter(|_| self.sequence.steps.iter().all(|step| !step.is_violation))
-    }
-
-    pub(super) fn violation_text(&self) -> Option<String> {
-        let Violation { property, description } = self.violation.as_ref()?;
-        let prefix = property.as_ref().map(|property| format!("This breaks “{property}”: "));
-        Some(format!("{}{description}.", prefix.unwrap_or_default()))
-    }
-
-    pub(super) fn state_change_at(&self, cursor: Cursor) -> Option<&StateChange> {
-        self.step_at(cursor)?.state.as_ref()
-    }
-}
-
 #[derive(Clone, Copy)]
 pub(super) struct Workbench {
     pub(super) exercise: StoredValue<Exercise>,
-    /// Whether this is a stage of *Write your own Raft*.
-    pub(super) is_stage: bool,
+    pub(super) kind: ExerciseKind,
     /// The scripts that the course supplies for the other stages.
     other_stock_scripts: StoredValue<Vec<&'static str>>,
     /// The `<textarea>` with the script.
@@ -138,7 +72,7 @@ impl Workbench {
         let field = find(root, "textarea[data-source]")?;
         let exercise: Exercise = decode_message(&attribute(root, "data-repair"))?;
         let bench = Self {
-            is_stage: exercise.schedules.raft_stage.is_some(),
+            kind: exercise.kind(),
             exercise: StoredValue::new(exercise),
             other_stock_scripts: StoredValue::new(other_stock_scripts),
             source: RwSignal::new(field_value(&field)),
@@ -146,7 +80,7 @@ impl Workbench {
             syntax_error: RwSignal::default(),
             warnings: RwSignal::default(),
             run_codes: StoredValue::default(),
-            progress: RwSignal::new(Progress { total: labs::attack::RUN_COUNTS[0], ..Progress::default() }),
+            progress: RwSignal::new(Progress { total: attacks::RUN_COUNTS[0], ..Progress::default() }),
             attacked_source: RwSignal::default(),
             broken_before: RwSignal::default(),
             broken_property: RwSignal::default(),
@@ -161,8 +95,7 @@ impl Workbench {
             job: StoredValue::default(),
             worker: StoredValue::new_local(None),
         };
-        let worker_chunk = if bench.is_stage { "raft_worker" } else { "repair_worker" };
-        let chunks = format!("{worker_chunk} {protocol} {protocol}_queries");
+        let chunks = format!("{} {protocol} {protocol}_queries", bench.kind.worker_chunk());
         bench
             .worker
             .set_value(Some(AttackWorker::new(chunks, move |report| untrack(|| bench.on_worker_report(report)))));
@@ -214,7 +147,7 @@ impl Workbench {
     pub(super) fn show_pane(self, pane: Pane) {
         match (pane, matches_media(WIDE_MEDIA_QUERY)) {
             // The reader may be keeping the task beside the editor.
-            (Pane::Script, true) if self.is_stage => {}
+            (Pane::Script, true) if self.kind == ExerciseKind::RaftStage => {}
             (_, true) => self.pane.set(Pane::Run),
             (_, false) => self.pane.set(pane),
         }
@@ -232,7 +165,10 @@ impl Workbench {
         self.attacked_source.set(source);
         self.growth.set(None);
         self.broken_property.set(None);
-        self.show_pane(if self.is_stage { Pane::Run } else { Pane::Attack });
+        self.show_pane(match self.kind {
+            ExerciseKind::Repair => Pane::Attack,
+            ExerciseKind::RaftStage => Pane::Run,
+        });
         self.stop_worker();
         self.progress.set(Progress::started(runs));
         self.start_worker_task(Task::Attack(runs), Origin::FirstFailure);
@@ -250,15 +186,11 @@ impl Workbench {
 
     /// Opens one of the attack's runs, shrunk if it fails.
     pub(super) fn open_numbered_run(self, number: u32) {
-        let index = number as usize - 1;
-        let trap = self.exercise.read_value().schedules.traps.get(index).cloned();
-        let code = trap.or_else(|| self.run_codes.read_value().get(index).cloned());
-        // A stage generates its runs from their numbers.
-        let Some(code) = self.is_stage.then(String::new).or(code) else { return };
+        let Some(task) = self.exercise.read_value().task_to_open(number, &self.run_codes.read_value()) else { return };
         self.stop_worker();
         self.progress.write().forget_failure();
         self.show_pane(Pane::Run);
-        self.start_worker_task(Task::Open(number, code), Origin::Numbered(number));
+        self.start_worker_task(task, Origin::Numbered(number));
     }
 
     pub(super) fn open_encoded_run(self, code: String, origin: Origin) {
@@ -318,17 +250,15 @@ impl Workbench {
                 self.linked.set(Some((code, script)));
                 self.show_pane(Pane::Script);
             }
-            (Report::Shrunk(found), Task::Attack(_)) if self.is_stage && found.promise != NO_ERRORS => {
+            (Report::Shrunk(found), Task::Attack(_))
+                if self.kind == ExerciseKind::RaftStage && found.promise != NO_ERRORS =>
+            {
                 self.broken_property.set(Some(found.promise.clone()));
                 self.progress.write().found = Some(found);
             }
             (Report::Replayed { code, sequence, violation }, task) => {
-                // A stage's faults follow the script's events, so another script needs them generated again.
-                let task = match (task, &self.progress.read().found) {
-                    (Task::Attack(_), Some(found)) if self.is_stage => Task::Open(found.run_number, String::new()),
-                    (task @ (Task::Open(..) | Task::Replay(_)), _) if self.is_stage => task,
-                    _ => Task::Replay(code.clone()),
-                };
+                let failed_run = self.progress.read().found.as_ref().map(|found| found.run_number);
+                let task = self.kind.task_to_repeat(task, &code, failed_run);
                 self.show_replay(Replay { encoded_run: code, source, origin, task, sequence, violation });
             }
             (Report::Finished, task) => {
@@ -341,15 +271,8 @@ impl Workbench {
     }
 
     fn show_replay(self, replay: Replay) {
-        let is_example = replay.origin == Origin::Example;
-        self.cursor.set(match replay.violation {
-            None if self.is_stage => Cursor::NONE,
-            None if is_example => Cursor::default(),
-            _ if replay.is_unfinished_example() => Cursor::NONE,
-            _ => Cursor { step: replay.sequence.steps.len().saturating_sub(1), line: None },
-        });
-        let is_worth_repeating = !is_example && replay.sequence.script_error.is_none();
-        self.repeated_run.set_value(is_worth_repeating.then(|| replay.task.clone()));
+        self.cursor.set(replay.opening_cursor(self.kind));
+        self.repeated_run.set_value(replay.task_worth_repeating());
         self.replay.set(Some(replay));
     }
 
@@ -361,7 +284,7 @@ impl Workbench {
             let _ = Event::new("survived").map(|event| self.script_textarea.read_value().dispatch_event(&event));
         }
         let is_compiled = self.syntax_error.read().is_none();
-        if has_survived && self.is_stage {
+        if has_survived && self.kind == ExerciseKind::RaftStage {
             self.replay_example();
         } else if is_outdated && is_compiled && !has_failed && matches!(task, Task::Attack(_) | Task::ReadLink(_)) {
             self.replay_with_current_script();

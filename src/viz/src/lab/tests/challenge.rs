@@ -1,13 +1,13 @@
 //! Challenges: passed, lost, and what a reader may use for them.
 
 use check::{Goal, GoalProgress, GoalState, Predicate};
-use labs::NamedGoal;
-use labs::{Challenge, Lab, Size};
+use labs::{Challenge, Lab, NamedGoal, Size};
 use model::scenario::Scheduled;
 use reactive_graph::prelude::*;
 use sim::{Action, Initiator, ProcessId};
 
 use super::{begun, leader, ms, quiet, two_leaders_lab};
+use crate::lab::fixture::{course_labs, start_lab_with_settings};
 use crate::lab::state::LabState;
 
 /// Five quiet servers, and this goal.
@@ -31,7 +31,7 @@ fn asked_of(lab: Lab, goal: Goal) -> LabState {
 }
 
 fn passed(state: &LabState) -> bool {
-    state.attempt.get().progress.as_ref().is_some_and(GoalProgress::is_passed)
+    state.challenge.attempt.get().progress.as_ref().is_some_and(GoalProgress::is_passed)
 }
 
 /// Crashes whoever leads after a second.
@@ -48,17 +48,18 @@ fn a_challenge_is_passed_by_what_the_run_shows_and_its_shortest_trace_is_found()
     state.seek(ms(900));
     state.send_read_request();
     let leader = crash_leader(&state);
-    assert!(!passed(&state) && state.attempt.get().faults_used == 1);
+    assert!(!passed(&state) && state.challenge.attempt.get().faults_used == 1);
     assert!(!state.continue_minimizing(|| false), "there is nothing to look for yet");
     state.seek(ms(3_000));
     assert!(passed(&state));
-    assert!(state.notice.get().starts_with("Solved."), "{}", state.notice.get());
+    assert!(state.feedback.notice.get().starts_with("Solved."), "{}", state.feedback.notice.get());
     assert_eq!(state.last_reached_goal_text(), state.challenge().map(|challenge| &*challenge.goals[0].text));
-    let trace = state.attempt.get().solution.expect("what was done is known");
+    let trace = state.challenge.attempt.get().solution.expect("what was done is known");
     assert_eq!((trace.actions.len(), trace.minimal_actions), (2, None));
     assert!(state.continue_minimizing(|| true), "no time, no result");
     assert!(!state.continue_minimizing(|| false));
-    let enough = state.attempt.get().solution.and_then(|trace| trace.minimal_actions).expect("the search has ended");
+    let enough =
+        state.challenge.attempt.get().solution.and_then(|trace| trace.minimal_actions).expect("the search has ended");
     let wanted = Scheduled { at: ms(1_000), by: Initiator::Reader, action: Action::Crash(leader.into()) };
     assert_eq!(enough, [wanted], "the read was not needed");
 }
@@ -66,7 +67,7 @@ fn a_challenge_is_passed_by_what_the_run_shows_and_its_shortest_trace_is_found()
 #[test]
 fn a_challenge_that_is_lost_is_open_again_before_what_lost_it() {
     let state = asked(Goal::Keep(Predicate::ElectionsAtMost(1)));
-    let lost = || state.attempt.get().progress.as_ref().is_some_and(GoalProgress::is_lost);
+    let lost = || state.challenge.attempt.get().progress.as_ref().is_some_and(GoalProgress::is_lost);
     crash_leader(&state);
     state.seek(ms(3_000));
     assert!(lost());
@@ -88,14 +89,19 @@ fn the_budget_of_faults_is_kept() {
     let leader = crash_leader(&state);
     let other = ProcessId(u8::from(leader == ProcessId(0)));
     state.crash_or_restart(other);
-    assert_eq!(state.notice.get(), "The one fault that you may use is used. Go back in time, or start again.");
-    assert_eq!(state.attempt.get().faults_used, 1);
+    assert_eq!(state.feedback.notice.get(), "The one fault that you may use is used. Go back in time, or start again.");
+    assert_eq!(state.challenge.attempt.get().faults_used, 1);
     state.crash_or_restart(leader);
-    assert!(state.notice.get().is_empty(), "restarting is free: {}", state.notice.get());
+    assert!(state.feedback.notice.get().is_empty(), "restarting is free: {}", state.feedback.notice.get());
     state.seek_before_last_action();
     state.seek_before_last_action();
     state.crash_or_restart(other);
-    assert_eq!(state.attempt.get().faults_used, 1, "what was undone is not used: {}", state.notice.get());
+    assert_eq!(
+        state.challenge.attempt.get().faults_used,
+        1,
+        "what was undone is not used: {}",
+        state.feedback.notice.get()
+    );
 }
 
 #[test]
@@ -103,11 +109,11 @@ fn a_solution_that_plays_passes_nothing_for_the_reader() {
     let state = asked(Goal::Reach(Predicate::ElectionsAtLeast(1)));
     state.show_solution();
     state.pause_at(ms(2_000));
-    assert!(passed(&state) && state.attempt.get().solution.is_none());
+    assert!(passed(&state) && state.challenge.attempt.get().solution.is_none());
     state.crash_or_restart(ProcessId(0));
-    assert_eq!(state.notice.get(), "The solution is playing. Start again to take over.");
+    assert_eq!(state.feedback.notice.get(), "The solution is playing. Start again to take over.");
     state.reset();
-    assert!(!state.attempt.get().shows_solution);
+    assert!(!state.challenge.attempt.get().shows_solution);
 }
 
 #[test]
@@ -115,7 +121,7 @@ fn only_the_lessons_run_is_checked_whatever_a_reader_does_in_it() {
     let state = asked(Goal::Reach(Predicate::ElectionsAtLeast(1)));
     state.replay_with(&registry::Scenario { seed: 8, ..state.scenario.scenario() });
     state.seek(ms(2_000));
-    assert_eq!(state.attempt.get().progress, None);
+    assert_eq!(state.challenge.attempt.get().progress, None);
     state.replay_with(&state.lab().scenario);
     state.refresh();
     assert!(passed(&state));
@@ -123,9 +129,9 @@ fn only_the_lessons_run_is_checked_whatever_a_reader_does_in_it() {
     let state = asked_of(two_leaders_lab(Size::Small), Goal::Keep(Predicate::ElectionsAtMost(1)));
     state.seek(ms(4_000));
     state.remove_scripted_actions_at(ms(3_000));
-    assert_eq!(state.attempt.get().progress, None, "what makes it hard was taken out");
+    assert_eq!(state.challenge.attempt.get().progress, None, "what makes it hard was taken out");
     state.reset();
-    assert!(state.attempt.get().is_checking_goals());
+    assert!(state.challenge.attempt.get().is_checking_goals());
 }
 
 #[test]
@@ -152,14 +158,14 @@ fn a_solution_plays_past_a_violation_only_while_it_has_goals_left() {
         state.show_solution();
         state.advance(sim::Span::from_millis(500));
         assert!((ms(2_100)..ms(2_200)).contains(&state.now()));
-        assert_eq!(state.playing.get_untracked(), plays_on);
+        assert_eq!(state.playback.playing.get_untracked(), plays_on);
     }
 }
 
 #[test]
 fn a_goal_is_reached_at_the_same_time_in_small_steps_and_in_a_replay() {
     let state = asked(Goal::Reach(Predicate::ElectionsAtLeast(1)));
-    let goal = || state.attempt.get().progress.unwrap().goals()[0].0;
+    let goal = || state.challenge.attempt.get().progress.unwrap().goals()[0].0;
     let first = (0..1_000).step_by(20).map(ms).find(|at| {
         state.seek(*at);
         passed(&state)
@@ -176,4 +182,35 @@ fn a_headline_names_no_value_that_clients_keep_overwriting() {
     state.seek(ms(42_000));
     let headline = crate::lab::hooks::headline(&state, state.now()).unwrap();
     assert_eq!(headline.text, "Both sides changed profile independently, which caused a conflict.");
+}
+
+#[test]
+fn a_goal_that_holds_only_for_a_while_is_not_skipped_over() {
+    let block = course_labs().find(|block| block.lab.id == "one-pause").unwrap();
+    let state = start_lab_with_settings(block, &[]);
+    state.start_challenge(block.lab.challenge.clone());
+    for act in &block.lab.challenge.as_ref().unwrap().solution {
+        state.seek(act.at);
+        assert!(state.apply_action(act.action.clone()));
+    }
+    state.skip_ahead(sim::Span::from_secs(1));
+    assert!(state.challenge.attempt.get().solution.is_some());
+}
+
+#[test]
+fn no_choice_of_calls_passes_unless_stock_is_synchronous() {
+    let block = course_labs().find(|block| block.lab.id == "choose-the-calls").unwrap();
+    let modes = ["now", "later", "if_there"];
+    for choice in (0..27).map(|nth| [modes[nth % 3], modes[nth / 3 % 3], modes[nth / 9]]) {
+        let state = start_lab_with_settings(block, &[]);
+        state.start_challenge(block.lab.challenge.clone());
+        state.seek(ms(50));
+        for (service, mode) in ["Stock", "Tips", "Mail"].into_iter().zip(choice) {
+            let op = model::Op::Put { key: format!("policy/{service}"), value: mode.to_owned() };
+            assert!(state.apply_action(Action::Request { to: ProcessId(5).into(), op }));
+        }
+        state.skip_ahead(sim::Span::from_secs(20));
+        let is_right = matches!(choice, ["now", "later" | "if_there", "later"]);
+        assert_eq!(state.challenge.attempt.get().solution.is_some(), is_right, "{choice:?}");
+    }
 }

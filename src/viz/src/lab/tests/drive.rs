@@ -1,13 +1,14 @@
 //! Through time, and acts on the run.
 
 use model::view::Status;
+use pictures::snapshot::Selection;
 use reactive_graph::prelude::*;
 use sim::{Initiator, ProcessId, Span};
 
 use super::{begun, leader, ms, parted, quiet, status};
 use crate::lab::comparison_targets::ComparisonTarget;
 use crate::lab::sides::sides_with_remaining_nodes;
-use crate::lab::state::{CutDirection, LabState, Selection};
+use crate::lab::state::{CutDirection, LabState};
 
 const A: ProcessId = ProcessId(0);
 const B: ProcessId = ProcessId(1);
@@ -27,7 +28,7 @@ fn an_act_is_done_at_the_moment_that_is_looked_at() {
     assert_eq!((status(&state, A), acts(&state)), (Status::Down, vec![1_000]));
     state.crash_or_restart(A);
     assert_eq!(status(&state, A), Status::Up);
-    assert!(state.notice.get().is_empty(), "there is one run still: {}", state.notice.get());
+    assert!(state.feedback.notice.get().is_empty(), "there is one run still: {}", state.feedback.notice.get());
 }
 
 #[test]
@@ -50,7 +51,7 @@ fn what_is_done_in_the_past_begins_another_run_and_the_old_one_is_kept() {
 fn undoing_goes_back_to_just_before_the_last_act() {
     let state = parted();
     state.seek_before_last_action();
-    assert_eq!(state.notice.get(), "You have done nothing to this run yet.");
+    assert_eq!(state.feedback.notice.get(), "You have done nothing to this run yet.");
     state.seek(ms(1_500));
     state.crash_or_restart(A);
     state.seek(ms(4_000));
@@ -98,11 +99,11 @@ fn playing_stops_where_the_run_ends() {
     let state = begun(lab);
     state.toggle_play();
     state.advance(Span::from_millis(600));
-    assert!(state.playing.get());
+    assert!(state.playback.playing.get());
     state.advance(Span::from_millis(600));
-    assert_eq!((state.playing.get(), state.now()), (false, ms(1_000)));
+    assert_eq!((state.playback.playing.get(), state.now()), (false, ms(1_000)));
     state.toggle_play();
-    assert_eq!((state.playing.get(), state.now()), (true, ms(0)), "it begins again");
+    assert_eq!((state.playback.playing.get(), state.now()), (true, ms(0)), "it begins again");
 }
 
 #[test]
@@ -123,24 +124,24 @@ fn sides_are_made_up_of_servers_and_clients_and_cut_apart() {
     let side = |ids: &[u8]| ids.iter().map(|&id| ProcessId(id)).collect::<Vec<_>>();
     let cut_sides = || {
         state.apply_picked_partition(sides_with_remaining_nodes(
-            &state.picked_sides.get().unwrap(),
+            &state.cut_tools.picked_sides.get().unwrap(),
             &state.snapshot.get().view.nodes,
         ));
     };
     state.seek(ms(1_000));
-    state.picked_sides.set(Some(Vec::new()));
+    state.cut_tools.picked_sides.set(Some(Vec::new()));
     cut_sides();
-    assert_eq!(state.notice.get(), "Put at least one node on each side, then cut.");
+    assert_eq!(state.feedback.notice.get(), "Put at least one node on each side, then cut.");
     for id in [A, B, A, A, ProcessId(5)] {
         state.on_process_clicked(id);
     }
     cut_sides();
-    assert!(state.picked_sides.get().is_none(), "the tool is put away");
+    assert!(state.cut_tools.picked_sides.get().is_none(), "the tool is put away");
     assert_eq!(state.snapshot.get().view.cuts[0].sides, [side(&[1, 0, 5]), side(&[2, 3, 4])]);
     state.heal_last_cut();
     assert!(state.snapshot.get().view.cuts.is_empty());
-    state.cut_direction.set(CutDirection::Onward);
-    state.picked_sides.set(Some(vec![side(&[0])]));
+    state.cut_tools.cut_direction.set(CutDirection::Onward);
+    state.cut_tools.picked_sides.set(Some(vec![side(&[0])]));
     cut_sides();
     let link = state.snapshot.get().view.links.iter().find(|l| (l.a, l.b) == (A, B)).cloned().unwrap();
     assert_eq!((link.a_to_b_cut, link.b_to_a_cut), (true, false));
@@ -164,7 +165,7 @@ fn what_is_selected_answers_why_while_somebody_asks() {
     state.seek(ms(2_000));
     state.select(Selection::Process(leader(&state)));
     assert!(state.snapshot.get().explanation.steps.is_empty());
-    state.open_sheet.set(Some(crate::lab::sheet::Sheet::Machines));
+    state.details.open_sheet.set(Some(crate::lab::sheet::Sheet::Machines));
     state.refresh();
     let answer = &state.snapshot.get().explanation;
     assert_eq!(answer.steps[0].event.process, Some(leader(&state)));
@@ -182,7 +183,7 @@ fn a_moment_that_the_text_names_is_one_of_the_lessons_own_run() {
     state.seek_in_lesson_run(ms(2_500));
     assert_eq!((state.now(), status(&state, crashed)), (ms(2_500), Status::Up));
     assert!(state.is_lesson_run.get());
-    assert!(state.notice.get().contains("without your changes"));
+    assert!(state.feedback.notice.get().contains("without your changes"));
 }
 
 #[test]
@@ -192,11 +193,14 @@ fn a_span_is_played_at_its_own_speed_and_to_its_very_end() {
     for (now, plays, slowed) in [(700, true, 1), (1_000, false, 20)] {
         state.advance(Span::from_millis(700));
         state.pause_if_stop_reached();
-        assert_eq!((state.now(), state.playing.get(), state.slowdown.get()), (ms(now), plays, slowed));
+        assert_eq!(
+            (state.now(), state.playback.playing.get(), state.playback.slowdown.get()),
+            (ms(now), plays, slowed)
+        );
     }
     state.set_slowdown(100);
     state.play_to(Some((ms(2_000), 1)));
-    assert_eq!(state.slowdown.get(), 100, "the reader's choice stands");
+    assert_eq!(state.playback.slowdown.get(), 100, "the reader's choice stands");
 }
 
 #[test]
@@ -205,13 +209,13 @@ fn time_that_is_skipped_comes_after_the_span_that_plays() {
     state.play_to(Some((ms(500), 1)));
     state.skip_beyond_playback(Span::from_secs(2));
     state.pause_if_stop_reached();
-    assert_eq!((state.now(), state.playing.get(), state.slowdown.get()), (ms(2_500), false, 20));
+    assert_eq!((state.now(), state.playback.playing.get(), state.playback.slowdown.get()), (ms(2_500), false, 20));
 }
 
 #[test]
 fn an_act_of_the_readers_takes_back_what_the_lesson_would_say_of_its_experiment() {
     let state = begun(quiet());
-    state.experiment_outcome.replace(Some(labs::LessonSentence {
+    state.playback.experiment_outcome.replace(Some(labs::LessonSentence {
         at: ms(500),
         text: "So.".to_owned(),
         ..Default::default()
@@ -219,11 +223,11 @@ fn an_act_of_the_readers_takes_back_what_the_lesson_would_say_of_its_experiment(
     state.play_to(Some((ms(500), 1)));
     state.advance(Span::from_millis(510));
     state.pause_if_stop_reached();
-    assert_eq!(state.announcement.get(), "So.");
+    assert_eq!(state.feedback.announcement.get(), "So.");
     state.seek(ms(300));
-    assert!(state.experiment_outcome.borrow().is_some());
+    assert!(state.playback.experiment_outcome.borrow().is_some());
     state.crash_or_restart(ProcessId(0));
-    assert!(state.experiment_outcome.borrow().is_none());
+    assert!(state.playback.experiment_outcome.borrow().is_none());
 }
 
 #[test]
@@ -243,4 +247,12 @@ fn a_server_that_the_lesson_calls_a_database_is_one_from_the_poster_on() {
         assert!(state.snapshot.get().view.nodes.iter().map(|node| node.kind).eq([Service, Service, Database]));
         state.seek(ms(100));
     }
+}
+
+#[test]
+fn a_lab_about_a_price_writes_to_the_price() {
+    let state = crate::lab::fixture::course_lab("last-writer-wins");
+    state.seek(ms(1_500));
+    state.send_write_request();
+    assert!(state.keys_are_words());
 }

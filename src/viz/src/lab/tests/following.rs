@@ -1,17 +1,50 @@
 //! A lab that follows the text to a question's answer.
 
+use core::cell::Cell;
+use std::rc::Rc;
+
+use pictures::snapshot::Selection;
 use sim::Action;
 
 use super::*;
-use crate::lab::state::Selection;
+use crate::lab::questions::Question;
 
 const ANSWER: Time = Time(5_000_000);
+
+/// A question that stays open until a run meets it, which it records.
+#[derive(Clone, Default)]
+struct Asked {
+    is_unread: bool,
+    met_in_lesson_run: Rc<Cell<Option<bool>>>,
+}
+
+impl Question for Asked {
+    fn answer_time(&self) -> Time {
+        ANSWER
+    }
+
+    fn is_open(&self) -> bool {
+        self.met_in_lesson_run.get().is_none()
+    }
+
+    fn is_reached(&self) -> bool {
+        !self.is_unread
+    }
+
+    fn is_read_past(&self) -> bool {
+        false
+    }
+
+    fn mark_met(&self, is_lesson_run: bool) {
+        self.met_in_lesson_run.set(Some(is_lesson_run));
+    }
+}
 
 /// Returns a lab that the text has just asked to go from its opening moment to the answer.
 fn following(prepare: impl FnOnce(&LabState)) -> LabState {
     let state = parted();
     state.seek(state.lab().poster);
-    state.set_answer_times(vec![ANSWER]);
+    state.register_questions(vec![Box::new(Asked::default())]);
     prepare(&state);
     state.follow_text(ANSWER, 0.0);
     state
@@ -33,7 +66,7 @@ fn an_untouched_lab_glides_to_the_answer_and_jumps_back() {
 #[test]
 fn with_reduced_motion_or_out_of_sight_it_jumps() {
     for (is_reduced, is_visible) in [(true, true), (false, false)] {
-        let state = following(|state| state.reduced_motion.set(is_reduced));
+        let state = following(|state| state.playback.reduced_motion.set(is_reduced));
         assert!(!state.glide(1.0, is_visible));
         assert_eq!(state.now(), ANSWER);
     }
@@ -58,5 +91,18 @@ fn a_lab_that_the_reader_has_changed_or_is_using_stays_where_it_is() {
             assert!(!state.glide(1_000.0, true));
             assert_eq!(state.now(), left_at);
         }
+    }
+}
+
+#[test]
+fn playback_pauses_at_an_answer_only_if_the_reader_has_reached_its_question() {
+    for is_unread in [false, true] {
+        let (state, question) = (parted(), Asked { is_unread, ..Asked::default() });
+        state.register_questions(vec![Box::new(question.clone())]);
+        state.toggle_play();
+        state.seek(ms(5_100));
+        state.mark_passed_questions(ms(4_900), ms(5_100));
+        let expected = if is_unread { (ms(5_100), None) } else { (ANSWER, Some(true)) };
+        assert_eq!((state.now(), question.met_in_lesson_run.get()), expected);
     }
 }

@@ -26,7 +26,7 @@ fn whenever_the_invitation_is_accepted_the_sentence_is_true() {
         let state = home_at(ms(at));
         assert!(state.invites_cut() && state.first_cut_sentence().is_none());
         state.accept_invitation();
-        assert!(!state.invites_cut() && state.playing.get());
+        assert!(!state.invites_cut() && state.playback.playing.get());
         assert!(sentence(&state).ends_with(
             "*A* and *B*. Without a majority they can’t save a write, but the other three can elect a new leader."
         ));
@@ -46,9 +46,9 @@ fn whenever_the_invitation_is_accepted_the_sentence_is_true() {
 #[test]
 fn another_first_cut_gets_its_own_sentence_and_a_second_action_ends_that() {
     let state = home_at(ms(700));
-    state.reduced_motion.set(true);
+    state.playback.reduced_motion.set(true);
     assert!(state.apply_action(Action::Isolate(ProcessId(4).into())));
-    assert!(!state.playing.get() && state.now() > ms(700) + Span::from_millis(500));
+    assert!(!state.playback.playing.get() && state.now() > ms(700) + Span::from_millis(500));
     assert_eq!(
         sentence(&state),
         "You cut off *E*. Without a majority it can’t save a write, but the other four carry on."

@@ -2,6 +2,7 @@
 
 mod challenge;
 mod comparison;
+mod cuts;
 mod drive;
 mod explain;
 mod following;
@@ -27,7 +28,7 @@ fn begun(lab: Lab) -> LabState {
     let mut state = LabState::new(lab, run);
     state.make_live();
     state.hooks.set(Some(&REST));
-    state.compute_details.set(Some(super::snapshot::compute_details));
+    state.compute_details.set(Some(pictures::snapshot::compute_details));
     state.rebuild_snapshot();
     state
 }

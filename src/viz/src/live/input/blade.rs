@@ -1,17 +1,15 @@
-//! Draws a stroke with a preview of its cut, and makes the cut. [`crate::stage::stroke`] has the geometry.
+//! Draws a stroke with a preview of its cut. [`pictures::stroke`] has the geometry.
 
+use pictures::canvas::{Point, line_path, point};
+use pictures::layout::LinkGeometry;
+use pictures::number::Coord;
+use pictures::stage::layout_of;
+use pictures::stroke::{Stroke, plan_cut};
 use reactive_graph::prelude::*;
-use sim::{Action, ProcessId};
 
-use crate::canvas::{Point, line_path, point};
 use crate::dom::events::process_id_attribute;
-use crate::dom::number::Coord;
 use crate::dom::page::{document, for_each_match, set_boolean_attribute};
-use crate::lab::state::LabState;
-use crate::stage::handle::LabHandle;
-use crate::stage::layout::{LinkGeometry, Scene};
-use crate::stage::picture::scene_of;
-use crate::stage::stroke::{Stroke, StrokeCut, is_mesh, plan_cut};
+use crate::figure::handle::LabHandle;
 
 /// Draws the line through the pointer's points so far.
 pub(super) fn draw_path(handle: &LabHandle, points: &[Point]) {
@@ -27,49 +25,14 @@ pub(super) fn draw_path(handle: &LabHandle, points: &[Point]) {
 
 /// Shows what a stroke would cut.
 pub(super) fn preview(handle: &LabHandle, stroke: &Stroke, is_touch: bool) {
-    let (snapshot, scene) = (handle.state.snapshot.get_untracked(), scene_of(&handle.state));
-    mark_links(handle, &plan_cut(&snapshot.view, &scene, stroke, is_touch).links);
+    let (snapshot, layout) = (handle.state.snapshot.get_untracked(), layout_of(&handle.state.facts()));
+    mark_links(handle, &plan_cut(&snapshot.view, &layout, stroke, is_touch).links);
 }
 
 /// Removes the stroke and its preview.
 pub(super) fn clear(handle: &LabHandle) {
     draw_path(handle, &[]);
     mark_links(handle, &[]);
-}
-
-/// Cuts the links that a stroke crossed: as one partition if it splits the cluster, or else one by one.
-pub(super) fn cut(state: &LabState, stroke: &Stroke, is_touch: bool) {
-    let (snapshot, scene) = (state.snapshot.get_untracked(), scene_of(state));
-    let StrokeCut { links, crossed_count, sides } = plan_cut(&snapshot.view, &scene, stroke, is_touch);
-    let refusal = match sides {
-        Some(sides) => return state.partition(&sides),
-        None if is_mesh(&scene) => "To split the nodes, draw a longer stroke between them.",
-        None if crossed_count == 0 => "That stroke crossed no working link. To cut one link, press it.",
-        None if state.would_waste_faults(links.len(), crossed_count) => {
-            "This stroke separates nobody and would use up your faults: nothing is cut. To cut one link, press it."
-        }
-        None => {
-            for (nth, (link, _)) in links.iter().enumerate() {
-                // A scene may draw a link twice, and a second toggle would heal it.
-                if !links[..nth].iter().any(|(other, _)| (other.a, other.b) == (link.a, link.b)) {
-                    toggle_link(state, &scene, link.a, link.b);
-                }
-            }
-            return;
-        }
-    };
-    state.notice.set(refusal.to_owned());
-}
-
-/// Cuts or heals a link. A link to a replicated service represents the links to all its servers.
-pub(super) fn toggle_link(state: &LabState, scene: &Scene, a: ProcessId, b: ProcessId) {
-    let Some(route) = scene.bundled_route(a, b) else { return state.toggle_link(a, b) };
-    if scene.links.iter().any(|link| (link.a, link.b) == (a, b) && !link.ab_cut && !link.ba_cut) {
-        return state.partition(&[vec![route.caller], route.callees.clone()]);
-    }
-    for &callee in &route.callees {
-        state.apply_action(Action::Heal { from: route.caller.into(), to: callee.into(), both_ways: true });
-    }
 }
 
 /// Highlights links, and draws break marks where they would be cut.
@@ -80,9 +43,9 @@ fn mark_links(handle: &LabHandle, cuts: &[(&LinkGeometry, Point)]) {
         let ends = process_id_attribute(link, "data-a").zip(process_id_attribute(link, "data-b"));
         set_boolean_attribute(link, "data-would", ends.is_some_and(|ends| links.contains(&ends)));
     });
-    if state.cut_preview.with_untracked(|old| *old != links) {
-        state.cut_preview.set(links);
-        state.notice.set(match cuts.len() {
+    if state.cut_tools.cut_preview.with_untracked(|old| *old != links) {
+        state.cut_tools.cut_preview.set(links);
+        state.feedback.notice.set(match cuts.len() {
             0 => String::new(),
             1 => "Let go to cut this link, or drag back to cancel.".to_owned(),
             n => ["Let go to cut these ", &n.to_string(), " links, or drag back to cancel."].concat(),

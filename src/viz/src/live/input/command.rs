@@ -1,5 +1,6 @@
 //! Dispatches commands, and turns clicks on prerendered controls and on pictures into them.
 
+use pictures::snapshot::Selection;
 use reactive_graph::prelude::*;
 use sim::{Action, EventId, MsgId, Time};
 use wasm_bindgen::JsCast;
@@ -7,41 +8,40 @@ use web_sys::{Element, Event, HtmlSelectElement};
 
 use crate::dom::events::{closest, closest_process, number_attribute, process_id_attribute};
 use crate::dom::page::attribute;
-use crate::lab::state::{LabState, Selection};
+use crate::figure::command::{Command, CoreCommand, ToolCommand};
+use crate::figure::handle::LabHandle;
+use crate::lab::state::LabState;
 use crate::live::chunks::{self, DETAILS, MENUS};
 use crate::panels::menu;
-use crate::stage::command::{Command, CoreCommand, ToolCommand};
-use crate::stage::handle::LabHandle;
 
-/// Runs a command, or defers it until its chunk has loaded.
-pub(crate) fn dispatch(handle: &LabHandle, command: Command) {
+/// Runs a command, or defers it until its chunk has loaded. Returns `false` for an action that the run refuses.
+pub(crate) fn dispatch(handle: &LabHandle, command: Command) -> bool {
     let state = &handle.state;
-    state.notice.set(String::new());
+    state.feedback.notice.set(String::new());
     // The answer to "Why?" stays open only while the reader is using it.
     let keeps_answer = matches!(command, Command::Tool(ToolCommand::AskWhy(_) | ToolCommand::GoToCause(..)));
-    if !keeps_answer && state.why_event.get_untracked().is_some() {
-        state.why_event.set(None);
+    if !keeps_answer && state.focus.why_event.get_untracked().is_some() {
+        state.focus.why_event.set(None);
     }
     if let Some(missing) = chunks::missing_chunks(state, &command) {
-        return chunks::defer_command(state, command, &missing);
+        chunks::defer_command(state, command, &missing);
+        return true;
     }
     // Escape depends on whether the short menu is open.
     if !matches!(command, Command::Tool(ToolCommand::Escape)) {
         menu::close_short(handle);
     }
     match command {
-        Command::Core(command) => {
-            run_core_command(state, command);
-            Some(())
-        }
+        Command::Core(command) => return run_core_command(state, command),
         Command::Tool(command) => chunks::attached_controls(state).map(|controls| (controls.run)(handle, command)),
         Command::Details(command) => DETAILS.get().map(|details| (details.run)(handle, command)),
         Command::Attack(preset) => DETAILS.get().map(|details| (details.attack)(handle, preset)),
         Command::OpenMenu(target, at) => MENUS.get().map(|open| open(handle, target, at)),
     };
+    true
 }
 
-fn run_core_command(state: &LabState, command: CoreCommand) {
+fn run_core_command(state: &LabState, command: CoreCommand) -> bool {
     match command {
         CoreCommand::TogglePlay => state.toggle_play(),
         CoreCommand::SeekToStart => state.pause_at(Time::ZERO),
@@ -51,11 +51,19 @@ fn run_core_command(state: &LabState, command: CoreCommand) {
         CoreCommand::Reset => state.reset(),
         CoreCommand::SetSlowdown(slowdown) => state.set_slowdown(slowdown),
         CoreCommand::PlayToAnswer { at, is_after_lab } => state.play_to_answer(at, is_after_lab),
+        CoreCommand::Act(action) => return state.apply_action(action),
+        CoreCommand::Partition(sides) => state.partition(&sides),
+        CoreCommand::CutAlong { stroke, is_touch } => state.cut_along(&stroke, is_touch),
+        CoreCommand::PressLink(a, b) => state.press_link(a, b),
+        CoreCommand::ToggleLink(a, b) => state.toggle_link(a, b),
+        CoreCommand::ToggleDirection(from, to) => state.toggle_direction(from, to),
+        CoreCommand::CrashOrRestart(id) => state.crash_or_restart(id),
         CoreCommand::HealAll => _ = state.apply_action(Action::HealAll),
         CoreCommand::HealLast => state.heal_last_cut(),
         CoreCommand::IsolateLeader => state.isolate_leader(),
         CoreCommand::AcceptInvitation => state.accept_invitation(),
     }
+    true
 }
 
 fn send_named_command(handle: &LabHandle, name: &str, control: &Element) {
@@ -87,19 +95,19 @@ pub(super) fn on_click(handle: &LabHandle, e: &Event) {
     } else if let Some(id) = closest_process(e, "[data-node], [data-client]") {
         menu::toggle_short(handle, Selection::Process(id));
     } else if closest(e, "[data-heal]").is_some() && state.allows_cuts() {
-        state.heal_last_cut();
+        handle.send(CoreCommand::HealLast);
     } else if let Some(link) = closest(e, "[data-link]").filter(|_| state.allows_cuts())
         && let (Some(a), Some(b)) = (process_id_attribute(&link, "data-a"), process_id_attribute(&link, "data-b"))
     {
-        state.toggle_link(a, b);
-    } else if closest(e, ".stage-svg").is_some() && state.picked_sides.with_untracked(Option::is_none) {
+        handle.send(CoreCommand::ToggleLink(a, b));
+    } else if closest(e, ".stage-svg").is_some() && state.cut_tools.picked_sides.with_untracked(Option::is_none) {
         state.select(Selection::Nothing);
     }
 }
 
 /// Pauses, and opens a message's menu. For an arrow that has arrived, it first goes back to when that was in flight.
 pub(super) fn press_message(handle: &LabHandle, id: MsgId) {
-    handle.state.playing.set(false);
+    handle.state.playback.playing.set(false);
     let arrow = handle.find(&format!("[data-message=\"{}\"][data-in-flight-us]", id.0));
     if let Some(at) = arrow.and_then(|arrow| number_attribute(&arrow, "data-in-flight-us")) {
         handle.state.pause_at(Time(at));
@@ -109,7 +117,7 @@ pub(super) fn press_message(handle: &LabHandle, id: MsgId) {
 
 /// Goes back to a moment of the lesson's own run.
 fn revisit(state: &LabState, at: Time) {
-    state.why_event.set(None);
+    state.focus.why_event.set(None);
     state.seek_in_lesson_run(at);
 }
 

@@ -3,15 +3,15 @@
 use core::cell::RefCell;
 use std::rc::Rc;
 
+use pictures::canvas::{Point, point};
+use pictures::timeline::Axis;
 use reactive_graph::prelude::*;
 use sim::Time;
 use wasm_bindgen::JsCast;
 use web_sys::{Element, Event, MouseEvent, PointerEvent};
 
-use crate::canvas::{Point, point};
 use crate::dom::events::{Listener, closest};
-use crate::stage::handle::LabHandle;
-use crate::stage::timeline::Axis;
+use crate::figure::handle::LabHandle;
 
 /// A playhead drag: the timeline's element, its axis, and the latest time allowed.
 type PlayheadDrag = Option<(Element, Axis, Time)>;
@@ -113,7 +113,7 @@ pub(super) fn svg_position(handle: &LabHandle, e: &PointerEvent, drawing: &Eleme
 
 pub(super) fn to_svg_units(handle: &LabHandle, x: f64, y: f64, drawing: &Element) -> Point {
     let rect = drawing.get_bounding_client_rect();
-    let scale = f64::from(handle.state.chart_width.get_untracked().px()) / rect.width().max(1.0);
+    let scale = f64::from(handle.state.sizes.chart_width.get_untracked().px()) / rect.width().max(1.0);
     point(((x - rect.left()) * scale) as f32, ((y - rect.top()) * scale) as f32)
 }
 
@@ -123,11 +123,11 @@ pub(super) fn axis_in_window_px(handle: &LabHandle, drawing: &Element) -> Axis {
     let px = drawing.get_bounding_client_rect().width() as f32;
     let snapshot = state.snapshot.get_untracked();
     if drawing.get_attribute("data-timeline").as_deref() == Some("lanes") {
-        let width = state.chart_width.get_untracked();
+        let width = state.sizes.chart_width.get_untracked();
         let (axis, scale) = (width.axis(&snapshot), px / width.px());
         return Axis { left: axis.left * scale, right: axis.right * scale, end_time: axis.end_time };
     }
-    Axis { left: 0.0, right: px.max(1.0), end_time: state.timeline_scale.get().end }
+    Axis { left: 0.0, right: px.max(1.0), end_time: state.sizes.timeline_scale.get().end }
 }
 
 /// Returns a pointer's distance from a drawing's left edge, in window px.
@@ -140,7 +140,7 @@ fn on_pointer_down(handle: &LabHandle, e: &PointerEvent, drag: &mut PlayheadDrag
         return;
     };
     let _ = drawing.set_pointer_capture(e.pointer_id());
-    handle.state.playing.set(false);
+    handle.state.playback.playing.set(false);
     // Limit the drag so that the axis doesn't rescale under the pointer.
     let frontier = handle.state.snapshot.with_untracked(|s| s.overview.simulated_until);
     let axis = axis_in_window_px(handle, &drawing);

@@ -1,5 +1,7 @@
 //! Keyboard shortcuts. They work only while the focus is in a figure, and never override a control's own keys.
 
+use pictures::snapshot::Selection;
+use pictures::words;
 use reactive_graph::prelude::*;
 use sim::{ProcessId, Span};
 use wasm_bindgen::JsCast;
@@ -7,12 +9,12 @@ use web_sys::{Element, Event, KeyboardEvent};
 
 use super::{pointer, spans};
 use crate::dom::events::{closest, process_id_attribute};
+use crate::figure::command::{Command, CoreCommand, DetailsCommand, ServerAction, ToolCommand};
+use crate::figure::handle::LabHandle;
+use crate::lab::jumps::Landmark;
 use crate::lab::sheet::Sheet;
-use crate::lab::state::{LabState, Selection};
+use crate::lab::state::LabState;
 use crate::panels::{menu, sides};
-use crate::stage::command::{Command, CoreCommand, DetailsCommand, Landmark, ServerAction, ToolCommand};
-use crate::stage::handle::LabHandle;
-use crate::stage::words;
 
 /// Handles `keydown` in a figure.
 pub(crate) fn on_key_down(handle: &LabHandle, event: &Event) {
@@ -48,7 +50,7 @@ fn handle_key(handle: &LabHandle, e: &KeyboardEvent, key: &str) -> bool {
         return true;
     }
     let state = &handle.state;
-    let cutting = state.picked_sides.with_untracked(Option::is_some);
+    let cutting = state.cut_tools.picked_sides.with_untracked(Option::is_some);
     if cutting && let Some(id) = server_by_name(state, key) {
         state.on_process_clicked(id);
         return true;
@@ -64,7 +66,7 @@ fn handle_key(handle: &LabHandle, e: &KeyboardEvent, key: &str) -> bool {
         "," | "<" => return seek_one_ms(handle, false),
         "." | ">" => return seek_one_ms(handle, true),
         "X" => {
-            state.notice.set("Which link? Press the number of its other end.".to_owned());
+            state.feedback.notice.set("Which link? Press the number of its other end.".to_owned());
             return handle.figure.dataset().set("sever", "1").is_ok();
         }
         "Escape" => {
@@ -76,7 +78,7 @@ fn handle_key(handle: &LabHandle, e: &KeyboardEvent, key: &str) -> bool {
         // These act on the focused process, unless another is selected.
         "k" | "K" | "r" | "R" | "p" | "P" | "i" | "I" | "w" | "W" | "q" | "Q" | "m" => {
             if let Some(id) = on_stage
-                && !matches!(state.selection.get_untracked(), Selection::Process(_) | Selection::Event(_))
+                && !matches!(state.focus.selection.get_untracked(), Selection::Process(_) | Selection::Event(_))
             {
                 state.select(Selection::Process(id));
             }
@@ -95,9 +97,11 @@ fn handle_key(handle: &LabHandle, e: &KeyboardEvent, key: &str) -> bool {
 
 /// Returns the command of a key. `ui::components::details::keyboard` lists them for readers.
 fn command_for_key(state: &LabState, key: &str, with_ctrl: bool) -> Option<Command> {
-    use {CoreCommand as Core, DetailsCommand as Details, ToolCommand as Tool};
+    use CoreCommand as Core;
+    use DetailsCommand as Details;
+    use ToolCommand as Tool;
 
-    let is_picking_sides = state.picked_sides.with_untracked(Option::is_some);
+    let is_picking_sides = state.cut_tools.picked_sides.with_untracked(Option::is_some);
     Some(match key {
         " " => Core::TogglePlay.into(),
         "ArrowLeft" => Core::StepBack.into(),
@@ -142,8 +146,8 @@ fn command_for_key(state: &LabState, key: &str, with_ctrl: bool) -> Option<Comma
 
 /// Handles a key on a focused node or client.
 fn on_process_key(handle: &LabHandle, id: ProcessId, key: &str) -> bool {
-    let cutting = handle.state.picked_sides.with_untracked(Option::is_some);
-    let selected = match handle.state.selection.get_untracked() {
+    let cutting = handle.state.cut_tools.picked_sides.with_untracked(Option::is_some);
+    let selected = match handle.state.focus.selection.get_untracked() {
         Selection::Process(picked) => picked == id,
         picked => matches!(picked, Selection::Event(_)),
     };
@@ -162,7 +166,7 @@ fn on_stage_element_key(handle: &LabHandle, thing: &Element, key: &str) -> bool 
     match menu::target_of_element(thing) {
         Some(Selection::Process(_)) if key == " " => return false,
         Some(picked) if key == " " => {
-            handle.state.playing.set(false);
+            handle.state.playback.playing.set(false);
             handle.state.select(picked);
         }
         Some(_) if menu::is_open(&handle.state) => menu::close(handle),
@@ -173,7 +177,7 @@ fn on_stage_element_key(handle: &LabHandle, thing: &Element, key: &str) -> bool 
 }
 
 fn seek_one_ms(handle: &LabHandle, on: bool) -> bool {
-    handle.state.playing.set(false);
+    handle.state.playback.playing.set(false);
     let (now, ms) = (handle.state.now(), Span::from_millis(1));
     handle.state.seek(if on { now + ms } else { now - ms });
     true
@@ -192,7 +196,7 @@ fn on_digit_key(handle: &LabHandle, key: &str, on_stage: bool) -> bool {
     let Some(id) = key.parse().ok().and_then(|n: u8| n.checked_sub(1)).map(ProcessId) else { return false };
     let snapshot = state.snapshot.get_untracked();
     let severs = handle.figure.dataset().get("sever").is_some();
-    if severs || state.picked_sides.with_untracked(Option::is_some) {
+    if severs || state.cut_tools.picked_sides.with_untracked(Option::is_some) {
         let clients = if severs { 0 } else { snapshot.view.clients.len() };
         let exists = id.index() < snapshot.view.nodes.len() + clients;
         if exists && severs {
@@ -205,7 +209,7 @@ fn on_digit_key(handle: &LabHandle, key: &str, on_stage: bool) -> bool {
     let names = words::process_names(&snapshot.view);
     let Some(name) = names.get(id.index()) else { return false };
     menu::open_short(state, Selection::Process(id));
-    state.notice.set([name, " is selected."].concat());
+    state.feedback.notice.set([name, " is selected."].concat());
     if on_stage {
         focus_process(handle, id);
     }
@@ -216,11 +220,10 @@ fn on_digit_key(handle: &LabHandle, key: &str, on_stage: bool) -> bool {
 fn toggle_link_to(handle: &LabHandle, to: ProcessId) {
     let state = &handle.state;
     handle.figure.dataset().delete("sever");
-    state.notice.set(String::new());
     menu::close_short(handle);
     match state.selected_server().filter(|from| *from != to) {
-        Some(from) => state.toggle_link(from.min(to), from.max(to)),
-        None => state.notice.set("Select the node at one end first.".to_owned()),
+        Some(from) => handle.send(CoreCommand::ToggleLink(from.min(to), from.max(to))),
+        None => state.feedback.notice.set("Select the node at one end first.".to_owned()),
     }
 }
 

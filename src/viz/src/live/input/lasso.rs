@@ -1,10 +1,10 @@
 //! The lasso that puts processes on a side of a cut. It belongs to the side picker, in the chunk `controls`.
 
+use pictures::stage::layout_of;
+use pictures::stroke::Stroke;
 use sim::ProcessId;
 
 use crate::lab::state::LabState;
-use crate::stage::picture::scene_of;
-use crate::stage::stroke::Stroke;
 
 /// Adds the enclosed processes to the side being picked. Returns `false` if the line isn't a loop.
 pub(crate) fn pick_enclosed_processes(state: &LabState, stroke: &Stroke) -> bool {
@@ -12,7 +12,7 @@ pub(crate) fn pick_enclosed_processes(state: &LabState, stroke: &Stroke) -> bool
     if from.distance(to) > 0.75 * stroke.length() {
         return false;
     }
-    for (&at, id) in scene_of(state).positions.iter().zip((0..=u8::MAX).map(ProcessId)) {
+    for (&at, id) in layout_of(&state.facts()).positions.iter().zip((0..=u8::MAX).map(ProcessId)) {
         if stroke.encloses(at) {
             state.put_on_side(id);
         }

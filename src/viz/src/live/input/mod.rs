@@ -12,7 +12,7 @@ pub(crate) mod spans;
 use web_sys::HtmlElement;
 
 use crate::dom::events::Listener;
-use crate::stage::handle::LabHandle;
+use crate::figure::handle::LabHandle;
 
 /// Adds a figure's listeners for the pointer, for forms and for the page's scripts.
 pub(crate) fn listen(handle: &LabHandle) -> Vec<Listener> {

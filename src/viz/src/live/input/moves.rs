@@ -4,6 +4,8 @@ use core::cell::Cell;
 use std::rc::Rc;
 
 use model::view::scene::SceneKind;
+use pictures::canvas::{Point, line_path};
+use pictures::stage::layout_of;
 use reactive_graph::prelude::*;
 use sim::ProcessId;
 use wasm_bindgen::JsCast;
@@ -11,10 +13,9 @@ use web_sys::PointerEvent;
 
 use super::drags::TOUCH_SLOP_PX;
 use super::pointer::stage_position;
-use crate::canvas::{Point, line_path};
 use crate::dom::events::{Listener, closest, closest_process};
-use crate::stage::handle::LabHandle;
-use crate::stage::picture::scene_of;
+use crate::figure::command::ToolCommand;
+use crate::figure::handle::LabHandle;
 
 /// The dragged process, and the point where the drag began.
 type DraggedProcess = Cell<Option<(ProcessId, Point)>>;
@@ -45,27 +46,27 @@ pub(crate) fn listen_for_scene_drags(handle: &LabHandle) -> Vec<Listener> {
 fn on_pointer_event(handle: &LabHandle, held: &DraggedProcess, kind: &str, e: &PointerEvent) {
     let state = &handle.state;
     if kind == "pointerdown" {
-        let is_free = e.button() == 0 && state.picked_sides.with_untracked(Option::is_none);
+        let is_free = e.button() == 0 && state.cut_tools.picked_sides.with_untracked(Option::is_none);
         return held.set(closest_process(e, ".can-move").filter(|_| is_free).zip(stage_position(handle, e)));
     }
     let (Some((id, from)), Some(at)) = (held.get(), held.get().and_then(|_| stage_position(handle, e))) else { return };
     // Releasing the mouse button outside the figure drops nothing.
     let (goes_on, has_left) = (kind == "pointermove" && e.buttons() != 0, from.distance(at) > TOUCH_SLOP_PX);
-    let scene = scene_of(state);
-    let target = scene.moves_of(id).find(|(_, area)| has_left && area.contains(at)).map(|(it, _)| it);
+    let layout = layout_of(&state.facts());
+    let target = layout.moves_of(id).find(|(_, area)| has_left && area.contains(at)).map(|(it, _)| it);
     let words = target.filter(|_| goes_on).map_or_else(String::new, |it| [&it.label, ": let go to do it."].concat());
-    if state.notice.with_untracked(|notice| *notice != words) {
-        state.notice.set(words);
+    if state.feedback.notice.with_untracked(|notice| *notice != words) {
+        state.feedback.notice.set(words);
     }
     if let Ok(Some(ghost)) = handle.figure.query_selector(".ghost") {
         let ring = "m-14 0a14 14 0 1 0 28 0a14 14 0 1 0-28 0";
         let _ = ghost.set_attribute(
             "d",
-            &if goes_on && has_left { line_path(scene.position(id), at) + ring } else { String::new() },
+            &if goes_on && has_left { line_path(layout.position(id), at) + ring } else { String::new() },
         );
     }
     held.set(held.get().filter(|_| goes_on));
     if let Some(it) = target.filter(|_| kind == "pointerup") {
-        state.perform_move(it);
+        handle.send(ToolCommand::Drop(it.clone()));
     }
 }

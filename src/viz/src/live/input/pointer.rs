@@ -4,23 +4,23 @@ use core::cell::{Cell, RefCell};
 use std::rc::Rc;
 
 use gloo_timers::callback::Timeout;
+use pictures::canvas::{Point, point};
+use pictures::snapshot::Selection;
+use pictures::stage::layout_of;
+use pictures::stroke::Stroke;
 use reactive_graph::prelude::*;
-use sim::{Action, ProcessId};
+use sim::ProcessId;
 use wasm_bindgen::JsCast;
 use web_sys::{Element, Event, MouseEvent, PointerEvent};
 
 use super::drags::{client_position, has_moved_sideways, is_touch_event};
 use super::{blade, command, drags};
-use crate::canvas::{Point, point};
 use crate::dom::events::{Listener, closest, closest_process, process_id_attribute, with_current_figure};
 use crate::dom::page::document;
-use crate::lab::state::Selection;
+use crate::figure::command::{Command, CoreCommand};
+use crate::figure::handle::LabHandle;
 use crate::live::{chunks, motion};
 use crate::panels::menu;
-use crate::stage::command::Command;
-use crate::stage::handle::LabHandle;
-use crate::stage::picture::scene_of;
-use crate::stage::stroke::Stroke;
 
 /// The length of a press that opens a menu.
 const LONG_PRESS_MS: u32 = 500;
@@ -63,8 +63,7 @@ pub(super) fn listen(handle: &LabHandle) -> Vec<Listener> {
         ("click", on_click),
         ("dblclick", |handle, _, e| {
             if let Some(id) = closest_process(e, "[data-node]").or_else(|| server_under_message(e)) {
-                menu::close_short(handle);
-                handle.state.crash_or_restart(id);
+                handle.send(CoreCommand::CrashOrRestart(id));
             }
         }),
         ("contextmenu", on_context_menu),
@@ -96,7 +95,7 @@ pub(super) fn cancel_stroke(handle: &LabHandle) -> bool {
 /// Returns a pointer's position in the stage's user units. The drawing is centred in its element.
 pub fn stage_position(handle: &LabHandle, e: &MouseEvent) -> Option<Point> {
     let room = handle.figure.query_selector(".stage-svg").ok().flatten()?.get_bounding_client_rect();
-    let (width, height) = handle.state.viewport.get_untracked().size();
+    let (width, height) = handle.state.sizes.viewport.get_untracked().size();
     let scale = (f64::from(width) / room.width().max(1.0)).max(f64::from(height) / room.height().max(1.0));
     let (x, y) = client_position(e);
     let from_middle = |at: f64, start: f64, length: f64| ((at - start - length / 2.0) * scale) as f32;
@@ -161,7 +160,7 @@ fn on_click(handle: &LabHandle, hand: &Rc<PointerState>, e: &Event) {
 /// Returns the link nearest to the pointer, because several may overlap.
 fn nearest_link(handle: &LabHandle, e: &Event) -> Option<(ProcessId, ProcessId)> {
     let at = stage_position(handle, e.dyn_ref::<MouseEvent>().filter(|e| e.detail() > 0)?)?;
-    scene_of(&handle.state).nearest_link(at).map(|link| (link.a, link.b))
+    layout_of(&handle.state.facts()).nearest_link(at).map(|link| (link.a, link.b))
 }
 
 /// Returns the item drawn at the pointer's position.
@@ -175,7 +174,7 @@ fn drawn_target_at(e: &MouseEvent) -> Option<Selection> {
 /// opens the menu.
 fn on_link_pressed(handle: &LabHandle, hand: &PointerState, e: &Event, a: ProcessId, b: ProcessId) {
     let state = &handle.state;
-    state.notice.set(String::new());
+    state.feedback.notice.set(String::new());
     // Links catch most taps beside a machine, and such a tap is meant to dismiss its menu.
     if menu::close_short(handle) && hand.is_touch.get() {
         return state.select(Selection::Nothing);
@@ -185,13 +184,11 @@ fn on_link_pressed(handle: &LabHandle, hand: &PointerState, e: &Event, a: Proces
         return;
     }
     let arrow = closest(e, "[data-arrow]").and_then(|head| head.get_attribute("data-arrow"));
-    let Some(arrow) = arrow else { return blade::toggle_link(state, &scene_of(state), a, b) };
-    let (from, to) = if arrow == "ab" { (a, b) } else { (b, a) };
-    let cut = state.snapshot.with_untracked(|s| {
-        s.view.links.iter().any(|l| l.a == a && l.b == b && if from == a { l.a_to_b_cut } else { l.b_to_a_cut })
+    handle.send(match arrow.as_deref() {
+        None => CoreCommand::PressLink(a, b),
+        Some("ab") => CoreCommand::ToggleDirection(a, b),
+        Some(_) => CoreCommand::ToggleDirection(b, a),
     });
-    let (from, to, both_ways) = (from.into(), to.into(), false);
-    state.apply_action(if cut { Action::Heal { from, to, both_ways } } else { Action::Cut { from, to, both_ways } });
 }
 
 fn on_context_menu(handle: &LabHandle, hand: &Rc<PointerState>, e: &Event) {
@@ -282,7 +279,7 @@ fn on_pointer_move(handle: &LabHandle, hand: &Rc<PointerState>, event: &Event) {
         Drag::None => {}
         Drag::InVain(from) => {
             if stage_position(handle, e).is_some_and(|at| means(from.distance(at))) {
-                handle.state.notice.set("Dragging doesn’t cut links in this lab.".to_owned());
+                handle.state.feedback.notice.set("Dragging doesn’t cut links in this lab.".to_owned());
             }
         }
         Drag::Stroke(stroke, started) => {
@@ -297,7 +294,7 @@ fn on_pointer_move(handle: &LabHandle, hand: &Rc<PointerState>, event: &Event) {
             }
             if handle.figure.has_attribute("data-dragging") {
                 blade::draw_path(handle, stroke.points());
-                if handle.state.picked_sides.with_untracked(Option::is_none) {
+                if handle.state.cut_tools.picked_sides.with_untracked(Option::is_none) {
                     blade::preview(handle, stroke, hand.is_touch.get());
                 }
             }
@@ -318,11 +315,11 @@ fn on_pointer_up(handle: &LabHandle, hand: &Rc<PointerState>, event: &Event) {
     let Some(to) = stage_position(handle, e).filter(|_| was_active) else { return };
     stroke.extend_to(to);
     let state = &handle.state;
-    if state.picked_sides.with_untracked(Option::is_some) {
+    if state.cut_tools.picked_sides.with_untracked(Option::is_some) {
         if chunks::attached_controls(state).is_none_or(|controls| (controls.close_lasso)(state, &stroke)) {
             return;
         }
-        state.picked_sides.set(None);
+        state.cut_tools.picked_sides.set(None);
     }
-    blade::cut(state, &stroke, hand.is_touch.get());
+    handle.send(CoreCommand::CutAlong { stroke, is_touch: hand.is_touch.get() });
 }

@@ -3,6 +3,8 @@
 use core::cell::RefCell;
 use std::rc::Rc;
 
+use pictures::canvas::Point;
+use pictures::timeline::Axis;
 use reactive_graph::prelude::*;
 use sim::{Span, Time};
 use wasm_bindgen::JsCast;
@@ -12,11 +14,9 @@ use super::drags::{
     PointerHandler, PointerPhase, axis_in_window_px, draggable_timeline_at, offset_x, svg_position, to_svg_units,
     track_pointers,
 };
-use crate::canvas::Point;
 use crate::dom::events::{Listener, closest};
+use crate::figure::handle::LabHandle;
 use crate::panels::diagram::{DiagramLayout, hit};
-use crate::stage::handle::LabHandle;
-use crate::stage::timeline::Axis;
 
 /// The distance that a pointer must move to start panning, in user units.
 const PAN_THRESHOLD: f32 = 5.0;
@@ -59,7 +59,7 @@ pub(crate) fn listen_for_zoom_gestures(handle: &LabHandle) -> Vec<Listener> {
 }
 
 fn diagram_layout(handle: &LabHandle) -> Option<DiagramLayout> {
-    DiagramLayout::new(&handle.state.snapshot.get_untracked(), handle.state.chart_width.get_untracked())
+    DiagramLayout::new(&handle.state.snapshot.get_untracked(), handle.state.sizes.chart_width.get_untracked())
 }
 
 fn on_pointer_down(handle: &LabHandle, e: &PointerEvent, hand: &mut PointerState) {

@@ -2,14 +2,13 @@
 
 use maud::{Markup, html};
 use model::view::{AvailabilitySpan, RunOverview};
+use pictures::canvas::{Anchor, Canvas, Label, Rect, TextStyle, point};
+use pictures::number::whole_ms;
+use pictures::snapshot::Snapshot;
+use pictures::timeline::Axis;
+use pictures::timeline::lanes::lane_order;
+use pictures::timeline::path::{Path, PathsByStyle};
 use sim::{ProcessId, Time};
-
-use crate::canvas::{Anchor, Canvas, Label, Rect, TextStyle, point};
-use crate::dom::number::whole_ms;
-use crate::lab::snapshot::Snapshot;
-use crate::stage::timeline::Axis;
-use crate::stage::timeline::lanes::lane_order;
-use crate::stage::timeline::path::{Path, PathsByStyle};
 
 /// The height of a server's row.
 const ROW_HEIGHT: f32 = 12.0;
@@ -113,8 +112,9 @@ pub fn outage_spans(story: &RunOverview, until: Time, could: fn(&AvailabilitySpa
 
 #[cfg(test)]
 mod tests {
-    use super::*;
     use model::view::PartitionAvailability;
+
+    use super::*;
 
     #[test]
     fn gaps_that_touch_are_one_and_end_at_the_moment_looked_at() {

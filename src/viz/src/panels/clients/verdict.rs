@@ -12,13 +12,13 @@ use maud::{Markup, html};
 use model::op::OpRecord;
 use model::view::{ClientLane, OpSpan, RunOverview};
 use model::words::join_with_and;
+use pictures::number::Coord;
+use pictures::snapshot::Snapshot;
+use pictures::timeline::Axis;
 use sim::{ProcessId, Time};
 
 use super::{FIRST_LANE_Y, LANE_HEIGHT};
-use crate::dom::number::Coord;
-use crate::lab::snapshot::Snapshot;
 use crate::lab::state::LabState;
-use crate::stage::timeline::Axis;
 
 /// The result of checking a history.
 #[derive(Debug, Default)]

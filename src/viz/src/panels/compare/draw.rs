@@ -2,24 +2,24 @@
 
 use maud::{Markup, html};
 use model::view::{RunOverview, Status};
+use pictures::canvas::{Anchor, AnchorMemory, Canvas, Metrics, point};
+use pictures::node::{epoch_class, role_class};
+use pictures::number::Coord;
+use pictures::scenes::ring::queues;
+use pictures::timeline::Axis;
+use pictures::timeline::lanes::label_epochs;
+use pictures::timeline::names::{lane_name, margin_of};
+use pictures::viewport::Viewport;
+use pictures::{stage, words};
 use reactive_graph::prelude::*;
 use sim::{Span, Time};
 
-use crate::canvas::{Anchor, AnchorMemory, Canvas, Metrics, point};
-use crate::dom::number::Coord;
 use crate::lab::comparison::{ComparedRun, ComparedRuns, RunSummary};
 use crate::lab::state::LabState;
-use crate::lab::viewport::Viewport;
-use crate::stage::node::{epoch_class, role_class};
-use crate::stage::scenes::ring::queues;
-use crate::stage::timeline::Axis;
-use crate::stage::timeline::lanes::label_epochs;
-use crate::stage::timeline::names::{lane_name, margin_of};
-use crate::stage::{picture, words};
 
 /// Draws each of the two runs, if there are two.
 pub fn render_both_runs(state: &LabState) -> Markup {
-    let frame = if state.viewport.get().is_narrow() { Viewport::NARROW } else { Viewport::WIDE };
+    let frame = if state.sizes.viewport.get().is_narrow() { Viewport::NARROW } else { Viewport::WIDE };
     let Some(pair) = state.comparison.runs.get() else { return html! {} };
     html! { @for (nth, side) in pair.runs.iter().enumerate() { (render_compared_run(&pair, side, nth, frame)) } }
 }
@@ -30,7 +30,7 @@ fn render_compared_run(pair: &ComparedRuns, side: &ComparedRun, nth: usize, fram
             h4 { (side.name) }
             p.compare-sum { (words::render_with_styled_names(&run_summary_text(side), &words::process_names(&side.view))) }
             div.stage-stack {
-                (picture::draw_static_stage(&side.view, !side.server_requests.is_empty(), frame))
+                (stage::draw_static_stage(&side.view, !side.server_requests.is_empty(), frame))
                 @if !side.server_requests.is_empty() { div.work-over { (queues::draw_overlay(&side.server_requests, &side.view, frame, "is-still")) } }
             }
             (draw_comparison_lanes(pair, side))

@@ -3,6 +3,10 @@
 use core::cell::RefCell;
 use std::sync::Arc;
 
+use pictures::layout::Layout;
+use pictures::message;
+use pictures::snapshot::Selection;
+use pictures::viewport::Viewport;
 use reactive_graph::prelude::*;
 use sim::Time;
 use wasm_bindgen::JsCast;
@@ -10,10 +14,7 @@ use web_sys::{Element, HtmlElement, SvgGraphicsElement, SvgTransform};
 
 use crate::dom::patch::PatchedElement;
 use crate::lab::comparison::ComparedRuns;
-use crate::lab::state::{LabState, Selection};
-use crate::lab::viewport::Viewport;
-use crate::stage::layout::Scene;
-use crate::stage::message;
+use crate::lab::state::LabState;
 
 /// DOM handles into both runs' pictures.
 struct AnimatedComparison {
@@ -22,7 +23,7 @@ struct AnimatedComparison {
 }
 
 struct AnimatedRun {
-    scene: Scene,
+    layout: Layout,
     message_transforms: Vec<SvgTransform>,
     /// With many servers, the messages share this one element.
     message_batch: Option<PatchedElement>,
@@ -34,27 +35,27 @@ impl AnimatedComparison {
         let mut sides = Vec::new();
         for (nth, side) in (0..).zip(&pair.runs) {
             let marks = places.as_ref().and_then(|all| all.item(nth)).and_then(|g| g.dyn_into::<Element>().ok());
-            let scene = Scene::of(&side.view, frame);
-            let movers = marks.as_ref().filter(|_| !scene.is_crowd()).map(child_svg_transforms).unwrap_or_default();
+            let layout = Layout::of(&side.view, frame);
+            let movers = marks.as_ref().filter(|_| !layout.is_crowd()).map(child_svg_transforms).unwrap_or_default();
             // Elements match messages by order, so nothing moves while their counts differ.
             let movers = if movers.len() == side.view.messages.len() { movers } else { Vec::new() };
-            let crowd = marks.filter(|_| scene.is_crowd()).map(PatchedElement::new);
-            sides.push(AnimatedRun { scene, message_transforms: movers, message_batch: crowd });
+            let crowd = marks.filter(|_| layout.is_crowd()).map(PatchedElement::new);
+            sides.push(AnimatedRun { layout, message_transforms: movers, message_batch: crowd });
         }
         Self { runs: pair, sides }
     }
 
     fn animate_messages(&mut self, now: Time, still: bool) {
-        for (side, AnimatedRun { scene, message_transforms: movers, message_batch: crowd }) in
+        for (side, AnimatedRun { layout, message_transforms: movers, message_batch: crowd }) in
             self.runs.runs.iter().zip(&mut self.sides)
         {
             for (mover, message) in movers.iter().zip(&side.view.messages) {
-                let at = scene.message_position(message, now, still);
+                let at = layout.message_position(message, now, still);
                 let _ = mover.set_translate(at.x, at.y);
             }
             if let Some(crowd) = crowd {
                 crowd.patch_content(
-                    message::draw_batched_messages(&side.view.messages, scene, Selection::Nothing, now, still)
+                    message::draw_batched_messages(&side.view.messages, layout, Selection::Nothing, now, still)
                         .into_string(),
                 );
             }
@@ -83,10 +84,10 @@ pub fn animate_messages(state: &LabState, figure: &HtmlElement) {
         return;
     };
     if moving.as_ref().is_none_or(|known| !Arc::ptr_eq(&known.runs, &pair)) {
-        let narrow = state.viewport.with_untracked(|frame| frame.is_narrow());
+        let narrow = state.sizes.viewport.with_untracked(|frame| frame.is_narrow());
         *moving = Some(AnimatedComparison::new(figure, pair, if narrow { Viewport::NARROW } else { Viewport::WIDE }));
     }
     if let Some(moving) = &mut *moving {
-        moving.animate_messages(state.now(), state.reduced_motion.get());
+        moving.animate_messages(state.now(), state.playback.reduced_motion.get());
     }
 }

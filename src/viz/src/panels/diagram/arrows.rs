@@ -3,15 +3,15 @@
 
 use maud::{Markup, html};
 use model::view::{Arrow, ArrowEnd, CutSpan};
+use pictures::canvas::{Anchor, Label, Point, Rect, TextStyle, point};
+use pictures::message;
+use pictures::snapshot::Snapshot;
+use pictures::timeline::path::PathsByStyle;
 use sim::Time;
 
 use super::DetailLevel;
 use super::lanes::cut_line_positions;
 use super::layout::DiagramLayout;
-use crate::canvas::{Anchor, Label, Point, Rect, TextStyle, point};
-use crate::lab::snapshot::Snapshot;
-use crate::stage::message;
-use crate::stage::timeline::path::PathsByStyle;
 
 /// The gap between an arrowhead and its lane.
 const ARROWHEAD_GAP: f32 = 4.0;

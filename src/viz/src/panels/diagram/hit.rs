@@ -1,15 +1,15 @@
 //! Hit testing and keyboard navigation in a space-time diagram.
 
 use model::view::ArrowEnd;
+use pictures::canvas::{Point, point};
+use pictures::number::whole_ms;
+use pictures::snapshot::{Selection, Snapshot};
 use reactive_graph::prelude::*;
 use sim::{EventId, ProcessId, Span, Time};
 
 use super::DiagramLayout;
 use super::arrows::message_line;
-use crate::canvas::{Point, point};
-use crate::dom::number::whole_ms;
-use crate::lab::snapshot::Snapshot;
-use crate::lab::state::{LabState, Selection};
+use crate::lab::state::LabState;
 
 /// The hit radius, in SVG units.
 const HIT_RADIUS: f32 = 12.0;
@@ -76,7 +76,7 @@ pub(crate) fn select_at(state: &LabState, field: &DiagramLayout, place: Point) {
     match hit_test(&snapshot, field, place) {
         Some(Selection::Event(event)) => select_event(state, event),
         Some(message) => {
-            state.playing.set(false);
+            state.playback.playing.set(false);
             state.select(message);
         }
         None => {}
@@ -85,10 +85,10 @@ pub(crate) fn select_at(state: &LabState, field: &DiagramLayout, place: Point) {
 
 /// Pauses, and selects and announces an event.
 pub(crate) fn select_event(state: &LabState, event: EventId) {
-    state.playing.set(false);
+    state.playback.playing.set(false);
     state.select(Selection::Event(event));
     if let Some(e) = state.with_run(|run| run.event(event)) {
-        state.announcement.set([e.text.as_str(), ", at ", &whole_ms(e.at).to_string(), " ms."].concat());
+        state.feedback.announcement.set([e.text.as_str(), ", at ", &whole_ms(e.at).to_string(), " ms."].concat());
     }
 }
 

@@ -3,16 +3,16 @@
 use labs::People;
 use maud::{Markup, html};
 use model::view::{CutSpan, EventKind, LaneView, RoleSpan, Status};
+use pictures::canvas::{Anchor, Canvas, Label, Point, Priority, Wording, point};
+use pictures::node::epoch_class;
+use pictures::number::Coord;
+use pictures::snapshot::Snapshot;
+use pictures::timeline::lanes::{band_class, cut_side_index, style_on_epoch};
+use pictures::timeline::names::lane_name;
+use pictures::timeline::path::{Path, PathsByStyle};
 use sim::Time;
 
 use super::layout::{DiagramLayout, Lane, NAME_ROW_HEIGHT};
-use crate::canvas::{Anchor, Canvas, Label, Point, Priority, Wording, point};
-use crate::dom::number::Coord;
-use crate::lab::snapshot::Snapshot;
-use crate::stage::node::epoch_class;
-use crate::stage::timeline::lanes::{band_class, cut_side_index, style_on_epoch};
-use crate::stage::timeline::names::lane_name;
-use crate::stage::timeline::path::{Path, PathsByStyle};
 
 /// Draws each lane's line.
 pub(super) fn draw_lane_lines(snapshot: &Snapshot, field: &DiagramLayout) -> Markup {

@@ -2,15 +2,14 @@
 
 use maud::{Markup, html};
 use model::view::RunOverview;
+use pictures::canvas::{Anchor, Canvas, Label, Scale, TextStyle, point};
+use pictures::number::Coord;
+use pictures::snapshot::Snapshot;
+use pictures::timeline::lanes::lane_order;
+use pictures::timeline::names::margin_of;
+use pictures::timeline::ruler::{STEP_MIN_US, draw_ruler, tick_label};
+use pictures::viewport::ChartWidth;
 use sim::{ProcessId, Span, Time};
-
-use crate::canvas::{Anchor, Canvas, Label, Scale, TextStyle, point};
-use crate::dom::number::Coord;
-use crate::lab::snapshot::Snapshot;
-use crate::lab::viewport::ChartWidth;
-use crate::stage::timeline::lanes::lane_order;
-use crate::stage::timeline::names::margin_of;
-use crate::stage::timeline::ruler::{STEP_MIN_US, draw_ruler, tick_label};
 
 /// The first lane's y, below the playhead's label.
 const FIRST_LANE_Y: f32 = 44.0;

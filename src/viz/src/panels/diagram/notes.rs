@@ -2,16 +2,15 @@
 
 use maud::{Markup, html};
 use model::view::{CauseLink, EventView, RoleSpan};
+use pictures::canvas::{Anchor, Canvas, Label, Point, Priority, Rect, TextStyle, Wording, point};
+use pictures::number::{Coord, whole_ms};
+use pictures::snapshot::{Selection, Snapshot};
+use pictures::timeline::path::Path;
 use sim::{ProcessId, Time};
 
 use super::arrows::message_line;
 use super::lanes::is_time_visible;
 use super::layout::DiagramLayout;
-use crate::canvas::{Anchor, Canvas, Label, Point, Priority, Rect, TextStyle, Wording, point};
-use crate::dom::number::{Coord, whole_ms};
-use crate::lab::snapshot::Snapshot;
-use crate::lab::state::Selection;
-use crate::stage::timeline::path::Path;
 
 const SELECTION_BRACKETS_PATH: &str = "M-13-7V-13H-7M7-13H13V-7M13 7V13H7M-7 13H-13V7";
 

@@ -1,11 +1,11 @@
 //! The timestamps that processes give their events, drawn beside the lanes where they fit.
 
 use model::view::ArrowEnd;
+use pictures::canvas::{Anchor, Label, Priority, TextStyle, point};
+use pictures::snapshot::Snapshot;
 use sim::{ProcessId, Time};
 
 use super::layout::DiagramLayout;
-use crate::canvas::{Anchor, Label, Priority, TextStyle, point};
-use crate::lab::snapshot::Snapshot;
 
 /// Returns a label for each timestamp in the zoomed span, earlier ones first.
 pub(super) fn timestamp_labels(snapshot: &Snapshot, field: &DiagramLayout) -> Vec<Label> {

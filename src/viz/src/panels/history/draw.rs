@@ -3,13 +3,13 @@
 
 use labs::history_exercise::{HistoryExercise, Operation};
 use maud::{Markup, html};
+use pictures::canvas::{Anchor, AnchorMemory, Canvas, Label, Metrics, Point, Rect, Scale, TextStyle, Wording, point};
+use pictures::number::Coord;
+use pictures::timeline::names::{lane_name, margin_for};
+use pictures::timeline::path::Path;
 
 use super::pins::linearization_points;
 use super::verdicts::Verdicts;
-use crate::canvas::{Anchor, AnchorMemory, Canvas, Label, Metrics, Point, Rect, Scale, TextStyle, Wording, point};
-use crate::dom::number::Coord;
-use crate::stage::timeline::names::{lane_name, margin_for};
-use crate::stage::timeline::path::Path;
 
 /// A lane's height, large enough for touch.
 const LANE_HEIGHT: f32 = 58.0;

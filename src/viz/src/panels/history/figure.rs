@@ -2,11 +2,11 @@
 
 use labs::history_exercise::{self, HistoryChallenge, HistoryExercise};
 use maud::{Markup, html};
+use pictures::words;
 
 use super::draw::{HistoryPicture, PictureWidth};
 use super::verdicts::{Verdicts, render_goals, render_verdict_list};
 use crate::dom::icon::icon;
-use crate::stage::words;
 
 /// Renders the figure, with the history encoded in `data-board` for the script that mounts it. If it answers a
 /// `question`, the verdicts are collapsed and the picture doesn't give them away.
@@ -110,8 +110,9 @@ pub fn render_challenge(exercise: &HistoryExercise, challenge: &HistoryChallenge
 
 #[cfg(test)]
 mod tests {
-    use super::*;
     use check::history::Level;
+
+    use super::*;
 
     fn exercise() -> HistoryExercise {
         let operation = |process, access: &str, from, to| history_exercise::Operation {

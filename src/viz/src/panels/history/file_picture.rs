@@ -2,11 +2,11 @@
 
 use labs::file_reader_report::{Bar, CheckedHistory, Role};
 use maud::{Markup, html};
+use pictures::canvas::{Anchor, AnchorMemory, Canvas, Metrics, Point, Scale, Wording, point};
+use pictures::number::Coord;
+use pictures::timeline::names::{lane_name, margin_for};
 
 use super::draw::BAR_TEXT;
-use crate::canvas::{Anchor, AnchorMemory, Canvas, Metrics, Point, Scale, Wording, point};
-use crate::dom::number::Coord;
-use crate::stage::timeline::names::{lane_name, margin_for};
 
 /// In px: a lane of the strip, the gap below the strip, an enlarged lane, half a bar, and the right margin.
 const STRIP_LANE_HEIGHT: f32 = 10.0;

@@ -4,9 +4,9 @@ use check::history::{Level, Verdict};
 use labs::history_exercise::{self, HistoryExercise, Operation};
 use maud::{Markup, html};
 use model::words::join_with_and as spoken;
+use pictures::words;
 
 use crate::dom::icon;
-use crate::stage::words;
 
 /// The verdicts on a history.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]

@@ -1,6 +1,6 @@
 //! Finds the place for a menu: beside its target, inside the window, and over as little else as possible.
 
-use crate::canvas::Rect;
+use pictures::canvas::Rect;
 
 /// The distance between a menu and its target, in px.
 pub(crate) const GAP: f32 = 8.0;

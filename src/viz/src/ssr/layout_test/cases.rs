@@ -47,11 +47,12 @@ pub(super) fn for_each_state(block: &LabBlock, seeds: u64, visit: &mut dyn FnMut
     }
     for seed in 0..seeds {
         let state = if seed % 2 == 0 { start(block, &[]) } else { start(&with_long_names(block), &[]) };
-        let random = &mut SeededRng::new(seed * 1_000 + crate::canvas::fingerprint::hash_text(&block.lab.id) % 1_000);
+        let random =
+            &mut SeededRng::new(seed * 1_000 + pictures::canvas::fingerprint::hash_text(&block.lab.id) % 1_000);
         for step in 0..5 {
             state.seek(Time(random.in_range(last.0 * step / 5, last.0 * (step + 1) / 5)));
             state.apply_action(random_fault(&state, random));
-            state.playing.set(false);
+            state.playback.playing.set(false);
             state.seek(Time(last.0 * (step + 1) / 5));
             visit(&Variant::Faults(seed), &state);
         }

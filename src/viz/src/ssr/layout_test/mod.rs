@@ -8,23 +8,25 @@ use std::collections::BTreeMap;
 use std::fmt::Write as _;
 
 use course::LabBlock;
+use pictures::canvas::audit::audit;
+use pictures::facts::LabFacts;
+use pictures::illustration::ILLUSTRATE;
+use pictures::layout::DETAILED_NODES_MAX;
+use pictures::scenes::draw_scene;
+use pictures::stage::{narrow_viewport, wide_viewport};
+use pictures::testing::save_sheet;
+use pictures::viewport::{ChartWidth, Viewport};
 use reactive_graph::prelude::*;
 
 use self::cases::{Variant, for_each_state, point_time};
 use super::skeleton::render_part;
-use crate::canvas::audit::audit;
 use crate::lab::fixture::course_labs;
 use crate::lab::state::LabState;
-use crate::lab::viewport::{ChartWidth, Viewport};
-use crate::stage::illustration::ILLUSTRATE;
-use crate::stage::layout::DETAILED_NODES_MAX;
-use crate::stage::picture::{narrow_viewport, wide_viewport};
-use crate::stage::scenes::draw_scene;
 
 /// The room for a picture on one kind of screen.
 struct Screen {
     name: &'static str,
-    viewport: fn(&LabState) -> Viewport,
+    viewport: fn(&LabFacts<'_>) -> Viewport,
     size: (u16, u16),
     /// Whether each server's name has to be whole, unless they are a crowd.
     has_whole_names: bool,
@@ -45,10 +47,10 @@ fn is_selected(variable: &str, names: &[&str]) -> bool {
 
 /// Draws a lab's picture and its timeline. Returns them with their faults.
 fn draw(state: &LabState, screen: &Screen) -> (String, Vec<String>) {
-    let (usual, (width, height)) = ((screen.viewport)(state), screen.size);
-    state.viewport.set(usual.with_layout(usual.layout, width, height));
-    state.chart_width.set(if usual.is_narrow() { ChartWidth::Narrow } else { ChartWidth::Column });
-    state.timeline_px.set(f32::from(width - 60));
+    let (usual, (width, height)) = ((screen.viewport)(&state.facts()), screen.size);
+    state.sizes.viewport.set(usual.with_layout(usual.layout_kind, width, height));
+    state.sizes.chart_width.set(if usual.is_narrow() { ChartWidth::Narrow } else { ChartWidth::Column });
+    state.sizes.timeline_px.set(f32::from(width - 60));
     let stake = &state.lesson_text.stake;
     let picture: &[&str] = if stake.has_scene() { &["stage"] } else { &["stage", "work"] };
     let groups = [("picture", picture, width), ("timeline", &["line", "acts", "playhead"], width - 60)];
@@ -101,19 +103,6 @@ fn check(block: &LabBlock) -> Vec<String> {
     save_sheet(&block.lab.number, &samples.into_values().collect::<String>());
     save_sheet(&format!("{}-faults", block.lab.number), &failures);
     found.into_values().map(|(line, count)| format!("{line}, {count} times")).collect()
-}
-
-pub(crate) fn save_sheet(name: &str, figures: &str) {
-    let Ok(folder) = std::env::var("LAYOUT_SHEETS") else { return };
-    let root = concat!(env!("CARGO_MANIFEST_DIR"), "/../..");
-    let fonts = std::fs::read_to_string(format!("{root}/style/fonts.css")).unwrap();
-    let page = format!(
-        "<!doctype html><meta charset=utf-8><base href=\"{root}/public/\"><link rel=stylesheet href=../style/main.css>\
-         <style>{fonts} .plate {{ flex-flow: wrap; gap: 12px }} .stack {{ display: grid; outline: 1px dotted #999 }} \
-         .stack > * {{ grid-area: 1 / 1 }}</style><div class=plate>{figures}</div>"
-    );
-    std::fs::create_dir_all(&folder).unwrap();
-    std::fs::write(format!("{folder}/{name}.html"), page).unwrap();
 }
 
 #[test]

@@ -32,7 +32,7 @@ use crate::history::hash::FastMap;
 use crate::history::model::{Model, State};
 use crate::history::op::{Call, SearchItem, Value};
 
-use moves::Move;
+use moves::Candidate;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) enum SearchResult {
@@ -72,7 +72,7 @@ struct Search<M> {
     used_counts: Vec<u32>,
     remaining: EventList,
     /// The untried moves of all frames.
-    moves: Vec<Move>,
+    moves: Vec<Candidate>,
     visited: VisitedSet,
     steps: u64,
 
@@ -243,7 +243,7 @@ impl<M: Model> Search<M> {
         self.linearized[word] & mask != 0
     }
 
-    fn apply_move(&mut self, configuration: Configuration, next: Move) -> Configuration {
+    fn apply_move(&mut self, configuration: Configuration, next: Candidate) -> Configuration {
         let op = self.items[next.item as usize];
         let mut successor = Configuration { state: next.next_state, state_without_pending: None, ..configuration };
         if !next.is_hidden && self.model.is_blind_write(&op) {

@@ -5,7 +5,7 @@ use crate::history::model::{Model, State};
 
 /// An item that can be linearized next.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) struct Move {
+pub(super) struct Candidate {
     pub(super) item: u32,
     pub(super) next_state: State,
     pub(super) is_hidden: bool,
@@ -63,7 +63,7 @@ impl<M: Model> Search<M> {
                 && op.invoked < configuration.hide_before
                 && configuration.state_without_pending.is_none();
             if item == urgent && can_hide {
-                self.moves.push(Move {
+                self.moves.push(Candidate {
                     item,
                     next_state: configuration.state,
                     is_hidden: true,
@@ -76,7 +76,7 @@ impl<M: Model> Search<M> {
             }
             let priority = self.priority(candidates, urgent, item, next_state, deadline);
             if item == urgent || !is_blind_write || priority < ENABLES_NOTHING {
-                self.moves.push(Move { item, next_state, is_hidden: false, rank: (priority, op.deadline) });
+                self.moves.push(Candidate { item, next_state, is_hidden: false, rank: (priority, op.deadline) });
             }
         }
     }
@@ -110,7 +110,7 @@ impl<M: Model> Search<M> {
             }
             let priority = self.priority(candidates, urgent, item, next_state, deadline);
             if !is_blind_write || priority < ENABLES_NOTHING {
-                self.moves.push(Move {
+                self.moves.push(Candidate {
                     item,
                     next_state,
                     is_hidden: false,

@@ -3,9 +3,10 @@
 mod options;
 mod session;
 
+use attacks::progress::{Progress, count_faults, count_with_noun};
+use attacks::{Counterexample, DeclaredPromise, FaultGroup, Outcome};
 use check::history::Level;
 use check::hunt::checker::history_promise;
-use labs::attack::{Counterexample, DeclaredPromise, FaultGroup, Outcome};
 use labs::toml_writer::{LabHeader, to_lab_toml};
 use leptos::prelude::*;
 use leptos::task::spawn_local;
@@ -13,14 +14,14 @@ use model::view::InvariantView;
 use sim::Time;
 use viz::dom::page::{focus, matches_media};
 use viz::dom::sight;
+use viz::figure::command::DetailsCommand;
 use viz::lab::state::LabState;
 use viz::live::chunks::share_link_or_url;
-use viz::stage::command::DetailsCommand;
 
 use self::options::PlanOptions;
 use self::session::Session;
 use super::DetailsState;
-use crate::components::attack::{Progress, ShrinkRows, Tiles, count_faults, count_with_noun};
+use crate::components::attack::{ShrinkRows, Tiles};
 use crate::components::context::use_lab;
 use crate::components::saving::{copy_to_clipboard, download};
 use crate::components::widgets::narration_view;

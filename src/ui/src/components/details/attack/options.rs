@@ -1,21 +1,22 @@
 //! The choices of an attack. Changing one starts it again.
 
+use attacks::progress::count_with_noun;
+use attacks::{AttackOptions, FaultGroup, RUN_COUNTS};
 use check::hunt::LabPromise;
-use labs::attack::{FaultGroup, Plan, RUN_COUNTS};
 use leptos::prelude::*;
 use model::headline::format_span;
 use model::words::{join_with_and, with_commas};
 use sim::{Span, Time};
 
 use super::session::Session;
-use crate::components::attack::{MarkIcon, count_with_noun};
+use crate::components::attack::MarkIcon;
 use crate::components::context::use_lab;
 use crate::components::widgets::{aria_bool, target_value};
 
 #[component]
 pub(super) fn PlanOptions(session: Session, can_check_linearizability: bool) -> impl IntoView {
     let (lab, plan) = (use_lab(), session.plan);
-    let change = move |edit: &dyn Fn(&mut Plan)| {
+    let change = move |edit: &dyn Fn(&mut AttackOptions)| {
         plan.update(edit);
         session.start(lab);
     };
@@ -40,7 +41,7 @@ pub(super) fn PlanOptions(session: Session, can_check_linearizability: bool) -> 
     };
     let fault_switch = move |group: FaultGroup| {
         let is_on = move || plan.read().faults.contains(&group);
-        let toggle = move |plan: &mut Plan| {
+        let toggle = move |plan: &mut AttackOptions| {
             let was_on = plan.faults.contains(&group);
             plan.faults.retain(|other| *other != group);
             plan.faults.extend((!was_on).then_some(group));

@@ -2,15 +2,16 @@
 
 use core::cell::OnceCell;
 
+use attacks::progress::Progress;
+use attacks::{AttackOptions, AttackedLab, DeclaredPromise, FaultGroup, Preset, decode_message, encode_message};
 use check::hunt::LabPromise;
-use labs::attack::{DeclaredPromise, FaultGroup, Plan, Preset, Target, decode_message, encode_message};
 use leptos::prelude::*;
 use registry::Scenario;
 use sim::Time;
 use viz::lab::drive::SetAsideRun;
 use viz::lab::state::LabState;
 
-use crate::components::attack::{AttackWorker, Progress};
+use crate::components::attack::AttackWorker;
 use crate::components::context::LabContext;
 use crate::components::mounting::root_owner;
 
@@ -21,10 +22,10 @@ struct StoredSession(OnceCell<(Owner, Session)>);
 
 #[derive(Clone, Copy)]
 pub(super) struct Session {
-    pub(super) plan: RwSignal<Plan>,
+    pub(super) plan: RwSignal<AttackOptions>,
     pub(super) progress: RwSignal<Progress>,
     /// What is being attacked.
-    pub(super) target: RwSignal<Option<Target>>,
+    pub(super) target: RwSignal<Option<AttackedLab>>,
     /// The target's promise.
     pub(super) promise: RwSignal<Option<LabPromise>>,
     /// The name of the run that the lab shows in place of the reader's.
@@ -90,7 +91,7 @@ impl Session {
         let is_current =
             |it: &Scenario| (&it.script, it.seed, it.until) == (&current.script, current.seed, current.until);
         match self.target.get().filter(|_| self.shown_scenario.read().as_ref().is_some_and(is_current)) {
-            Some(Target { scenario: Scenario { script, until, seed, .. }, .. }) => {
+            Some(AttackedLab { scenario: Scenario { script, until, seed, .. }, .. }) => {
                 Scenario { script, until, seed, ..current }
             }
             None => current,
@@ -137,7 +138,7 @@ impl Session {
     pub(super) fn resume(self) {
         let Some(target) = self.target.get_untracked() else { return };
         let (plan, done) = (self.plan.get_untracked(), self.progress.read_untracked().runs.len() as u32);
-        let rest = Plan { first_seed: plan.first_seed + done, run_count: plan.run_count - done, ..plan };
+        let rest = AttackOptions { first_seed: plan.first_seed + done, run_count: plan.run_count - done, ..plan };
         self.progress.update(|progress| {
             progress.forget_failure();
             progress.is_running = true;
@@ -192,6 +193,6 @@ impl Session {
     }
 }
 
-fn target_of(state: &LabState, scenario: Scenario) -> Target {
-    Target { scenario, declared_promise: DeclaredPromise::decode(&state.lesson_text.attack) }
+fn target_of(state: &LabState, scenario: Scenario) -> AttackedLab {
+    AttackedLab { scenario, declared_promise: DeclaredPromise::decode(&state.lesson_text.attack) }
 }

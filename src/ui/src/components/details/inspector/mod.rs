@@ -6,16 +6,16 @@ mod process;
 use leptos::prelude::*;
 use model::view::{CauseStep, EventKind};
 use model::words::describe_cause_link;
+use pictures::number::whole_ms;
+use pictures::snapshot::Selection;
+use pictures::{key, words};
 use sim::{EventId, ProcessId, Time};
-use viz::dom::number::whole_ms;
 use viz::dom::sight;
+use viz::figure::command::ToolCommand;
 use viz::lab::sheet::{INSPECTOR_CHUNK, Sheet};
-use viz::lab::state::{LabState, Selection};
+use viz::lab::state::LabState;
 use viz::live::chunks;
 use viz::panels::legend;
-use viz::stage::command::ToolCommand;
-use viz::stage::key;
-use viz::stage::words;
 
 use super::Loading;
 use crate::components::context::use_lab;
@@ -42,12 +42,14 @@ fn lazy_views() -> Option<&'static LazyViews> {
 #[component]
 pub(super) fn Inspector() -> impl IntoView {
     let lab = use_lab();
-    let selection = lab.reactive_view(|state| match state.selection.get() {
+    let selection = lab.reactive_view(|state| match state.focus.selection.get() {
         Selection::Nothing => process::server_table(state),
         _ => lazy_views().map_or_else(|| ().into_any(), |views| (views.selection)(state)),
     });
-    let is_loading = move || lab.with(|state| state.selection.get() != Selection::Nothing && lazy_views().is_none());
-    let shows_key = move || lab.with(|state| state.selection.get() == Selection::Nothing && lazy_views().is_some());
+    let is_loading =
+        move || lab.with(|state| state.focus.selection.get() != Selection::Nothing && lazy_views().is_none());
+    let shows_key =
+        move || lab.with(|state| state.focus.selection.get() == Selection::Nothing && lazy_views().is_some());
     scroll_to_selections();
     view! {
         <div class="inspector">
@@ -65,8 +67,8 @@ pub(super) fn Inspector() -> impl IntoView {
 fn scroll_to_selections() {
     let lab = use_lab();
     let is_loaded = Memo::new(move |_| lab.with(|_| lazy_views().is_some()));
-    let selection = Memo::new(move |_| lab.with(|state| state.selection.get()));
-    let open_sheet = lab.with_untracked(|state| state.open_sheet.clone());
+    let selection = Memo::new(move |_| lab.with(|state| state.focus.selection.get()));
+    let open_sheet = lab.with_untracked(|state| state.details.open_sheet.clone());
     let scroll_to = move |selector: &'static str| {
         let figure = lab.handle().figure.clone();
         request_animation_frame(move || sight::show_in_sheet(&figure, selector));
@@ -83,7 +85,7 @@ fn scroll_to_selections() {
     // Events are selected in the sheet itself, which must not move under the pointer.
     Effect::new(move || {
         if !matches!(selection.get(), Selection::Nothing | Selection::Event(_))
-            && lab.with_untracked(|state| state.open_sheet.get() == Some(Sheet::Machines))
+            && lab.with_untracked(|state| state.details.open_sheet.get() == Some(Sheet::Machines))
             && lab.handle().find(".logs-sheet:focus-within").is_none()
         {
             scroll_to(".inspector");
@@ -95,12 +97,12 @@ fn scroll_to_selections() {
 fn Key() -> impl IntoView {
     view! {
         <Picture part="legend" class="inspector-key" draw=legend::render_legend/>
-        <Picture part="whole-key" class="whole-key" draw=key::render_whole_legend/>
+        <Picture part="whole-key" class="whole-key" draw=|state| key::render_whole_legend(&state.facts())/>
     }
 }
 
 fn selection_details_view(state: &LabState) -> AnyView {
-    match state.selection.get() {
+    match state.focus.selection.get() {
         Selection::Nothing => ().into_any(),
         Selection::Process(id) => process::process_details_view(state, id),
         Selection::Link(a, b) => network::link_details_view(state, a, b),

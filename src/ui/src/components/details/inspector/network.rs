@@ -2,12 +2,12 @@
 
 use leptos::prelude::*;
 use model::view::{ArrowEnd, MessageView};
+use pictures::node::epoch_class;
+use pictures::words;
 use sim::network::{Latency, Share};
 use sim::{LinkOverride, MsgId, ProcessId, Span, Time};
 use viz::forms::quantity;
 use viz::lab::state::LabState;
-use viz::stage::node::epoch_class;
-use viz::stage::words;
 
 use super::process::row_value_view;
 use super::{absent_value_view, fact_row, fact_table, process_name, select_process_button, time_button};

@@ -2,11 +2,11 @@
 
 use leptos::prelude::*;
 use model::view::{ClientView, NodeView, Row, RowGroup, RowValue, Status};
+use pictures::node::epoch_class;
+use pictures::number::whole_ms;
+use pictures::words;
 use sim::{ProcessId, Time};
-use viz::dom::number::whole_ms;
 use viz::lab::state::LabState;
-use viz::stage::node::epoch_class;
-use viz::stage::words;
 
 use super::{absent_value_view, fact_row, fact_table, process_name, select_process_button};
 use crate::components::widgets::markup_view;
@@ -67,7 +67,7 @@ fn server_details_view(state: &LabState, server: &NodeView) -> AnyView {
 
 /// Returns nothing during playback, or before the first event.
 fn state_before_last_event(state: &LabState, id: ProcessId) -> Vec<RowGroup> {
-    if state.playing.get() {
+    if state.playback.playing.get() {
         return Vec::new();
     }
     state.with_run(|run| {

@@ -6,12 +6,13 @@ mod table;
 use leptos::html::Div;
 use leptos::prelude::*;
 use model::view::{NodeView, StoreEntry};
+use pictures::number::whole_ms;
+use pictures::snapshot::Selection;
+use pictures::words::render_process_name;
 use sim::ProcessId;
-use viz::dom::number::whole_ms;
 use viz::forms::log_window::{LogWindow, shown_servers_by_partition};
-use viz::lab::snapshot::RECENT_EVENTS_SHOWN;
-use viz::lab::state::{LabState, Selection};
-use viz::stage::words::render_process_name;
+use viz::lab::sheet::RECENT_EVENTS_SHOWN;
+use viz::lab::state::LabState;
 
 use self::table::{IndexMarker, compacted_range_text};
 use crate::components::context::{LabContext, use_lab};
@@ -41,7 +42,7 @@ impl LogTable {
     fn selected_entry(self, state: &LabState) -> Option<(ProcessId, u64)> {
         self.clicked_entry
             .get()
-            .filter(|(.., selection)| state.selection.get() == *selection)
+            .filter(|(.., selection)| state.focus.selection.get() == *selection)
             .map(|(server, index, _)| (server, index))
     }
 

@@ -4,10 +4,10 @@ use core::ops::RangeInclusive;
 
 use leptos::prelude::*;
 use model::view::{LogCell, NodeView, Role};
+use pictures::node::epoch_class;
 use sim::ProcessId;
 use viz::forms::log_window::{rendered_column_range, shown_servers_by_partition};
 use viz::lab::state::LabState;
-use viz::stage::node::epoch_class;
 
 use super::LogTable;
 use super::scrolling::COLUMN_PX;

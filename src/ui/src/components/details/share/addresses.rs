@@ -3,10 +3,10 @@
 use labs::toml_writer::{LabHeader, to_lab_toml};
 use leptos::prelude::*;
 use leptos::task::spawn_local;
+use pictures::timeline::runs::branch_letter;
 use viz::dom::page::{attribute, find_in_page};
-use viz::lab::state::branch_letter;
+use viz::figure::handle::LabHandle;
 use viz::panels::share_link::current_moment_url;
-use viz::stage::handle::LabHandle;
 use wasm_bindgen::JsCast;
 use wasm_bindgen_futures::JsFuture;
 use web_sys::{Request, Response, Url};

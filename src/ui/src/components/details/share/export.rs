@@ -2,7 +2,7 @@
 
 use leptos::prelude::{document, window};
 use viz::dom::page::attribute;
-use viz::stage::handle::LabHandle;
+use viz::figure::handle::LabHandle;
 use wasm_bindgen::prelude::wasm_bindgen;
 use wasm_bindgen::{JsCast, JsValue};
 use web_sys::{Element, Node, SvgGraphicsElement, XmlSerializer};

@@ -1,26 +1,27 @@
 //! Keeps a stage's lab in step with the workbench. The lab only gets scripts that the worker has run.
 
+use attacks::repair::{Cursor, Origin, Replay, Task};
 use js_sys::Date;
-use labs::attack::repair::Task;
 use labs::{AttackMode, Control, Lab, LessonText, Panel, Size, decode_run, encode_run};
 use leptos::ev;
 use leptos::prelude::*;
 use model::scenario::Scheduled;
+use pictures::snapshot::Selection;
 use registry::Scenario;
 use sim::{Span, Time};
 use viz::dom::events::{closest, with_current_figure};
 use viz::dom::page::{find_in_page, focus_without_scrolling};
-use viz::lab::state::{LabState, Selection};
+use viz::figure::command::CoreCommand;
+use viz::figure::handle::LabHandle;
+use viz::lab::state::LabState;
 use viz::live::frame::request_frame;
 use viz::live::mount::{mount_lab, mounted_handle};
-use viz::stage::command::CoreCommand;
-use viz::stage::handle::LabHandle;
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement};
 
 use crate::components::figure::{announce_new_rows, prepare_for_lab};
 use crate::components::mounting::listen;
-use crate::components::repair::workbench::{Cursor, Origin, Replay, Workbench};
+use crate::components::repair::workbench::Workbench;
 
 const SLOWDOWN: u32 = 5;
 /// A counterexample turns on single messages.
@@ -100,7 +101,7 @@ impl Cluster {
         // A script that fails in `on_start` has nothing to show, and could spend its whole budget in one frame.
         if replay.sequence.script_error.is_some() && end == Time::ZERO && !self.plays(replay) {
             return with_lab(|state| {
-                state.playing.set(false);
+                state.playback.playing.set(false);
                 state.select(Selection::Nothing);
             });
         }
@@ -130,7 +131,8 @@ impl Cluster {
 
     fn mount(self, scenario: Scenario, is_free: bool) -> Option<()> {
         let figure = figure()?;
-        let chosen_slowdown = with_lab(|state| Some(state.slowdown.get()).filter(|it| *it != state.lab().slowdown));
+        let chosen_slowdown =
+            with_lab(|state| Some(state.playback.slowdown.get()).filter(|it| *it != state.lab().slowdown));
         self.save_own_actions();
         self.is_free.set(is_free);
         self.source.set(scenario.protocol.script_source().map(str::to_owned));
@@ -182,7 +184,7 @@ impl Cluster {
 
     /// Seeks without blocking the page. A reader who wants no motion gets the end of the intro at once.
     fn seek(self, to: Time, plays_intro: bool) {
-        let skips_intro = plays_intro && with_lab(|state| state.reduced_motion.get()) == Some(true);
+        let skips_intro = plays_intro && with_lab(|state| state.playback.reduced_motion.get()) == Some(true);
         *self.seek_count.write_value() += 1;
         self.continue_seek(
             self.seek_count.get_value(),
@@ -217,13 +219,13 @@ impl Cluster {
         self.source.track();
         let Some(LabHandle { state, .. }) = mounted_lab() else { return };
         state.scenario_changed.track();
-        let message = if let Selection::Message(id) = state.selection.get() { Some(id) } else { None };
+        let message = if let Selection::Message(id) = state.focus.selection.get() { Some(id) } else { None };
         let mut step = message.and_then(|id| with_lab(|state| state.with_run(|run| run.handler_step(id)))?);
         if !self.bench.replay.read().as_ref().is_some_and(|replay| self.plays(replay)) {
             // These line numbers are those of an earlier script.
             step.iter_mut().filter_map(|step| step.state.as_mut()).for_each(|state| state.lines.clear());
         }
-        if state.playing.get() || message.is_some() {
+        if state.playback.playing.get() || message.is_some() {
             self.bench.cursor.set(Cursor::NONE);
         }
         self.lacks_handler.set(message.is_some() && step.is_none());

@@ -1,14 +1,14 @@
 //! The parts around a stage's lab: the run's title, the buttons that step through it, and the current handler.
 
-use labs::attack::repair::Task;
+use attacks::repair::{Cursor, Origin, Task};
 use leptos::prelude::*;
 use model::view::sequence::Step;
-use viz::stage::words::process_names;
+use pictures::words::process_names;
 
 use super::cluster::{Cluster, with_lab};
 use crate::components::attack::inline_code_view;
-use crate::components::repair::run::{fields_view, line_sentence, step_button};
-use crate::components::repair::workbench::{Cursor, Origin, Workbench};
+use crate::components::repair::run::{fields_view, step_button};
+use crate::components::repair::workbench::Workbench;
 
 #[component]
 pub(super) fn LabHeader(bench: Workbench, cluster: Cluster) -> impl IntoView {
@@ -54,7 +54,7 @@ fn lab_title(bench: Workbench, cluster: Cluster) -> String {
     match replay.as_ref().map(|replay| (&replay.task, replay.origin)) {
         _ if is_outdated => "The last script that ran".to_owned(),
         _ if cluster.is_free.get() => "Your cluster".to_owned(),
-        Some((Task::Open(number, _), _)) => bench
+        Some((Task::Regenerate(number), _)) => bench
             .trap_title(*number)
             .map_or_else(|| format!("Generated run {number}"), |title| title.replace('\'', "’")),
         Some((_, Origin::Example)) => "A run without faults".to_owned(),
@@ -73,7 +73,7 @@ pub(super) fn HandlerPanel(bench: Workbench, cluster: Cluster) -> impl IntoView 
         (line < line_count()).then(|| Cursor { line: Some(line), ..cursor.get() })
     });
     let quoted_line =
-        move |step: &Step| line_sentence(bench.replay.read().as_ref()?, step.state.as_ref()?, cursor.get().line?);
+        move |step: &Step| bench.replay.read().as_ref()?.line_sentence(step.state.as_ref()?, cursor.get().line?);
     let sentence = move || {
         match step.get() {
         Some(step) => quoted_line(&step).unwrap_or_else(|| handler_sentence(bench, &step)),

@@ -1,5 +1,7 @@
 //! The results of a stage: the steps of the run that is shown, and the list of the attack's runs.
 
+use attacks::progress::count_with_noun;
+use attacks::repair::{Origin, Replay};
 use labs::decode_run;
 use leptos::prelude::*;
 use model::words::capitalize;
@@ -7,10 +9,10 @@ use registry::ProtocolConfig;
 use sim::Span;
 
 use super::cluster::changed_run;
-use crate::components::attack::{count_with_noun, inline_code_view};
+use crate::components::attack::inline_code_view;
 use crate::components::repair::attack::{GeneratedRuns, TrapButton};
 use crate::components::repair::story::{EvidenceHeader, Story};
-use crate::components::repair::workbench::{Origin, Replay, Workbench};
+use crate::components::repair::workbench::Workbench;
 
 const TILE_COLUMNS: u32 = 16;
 

@@ -1,0 +1,20 @@
+//! Attacks: searches for a run that breaks a promise, which report their progress so that a page can show it.
+//! `README.md` maps them.
+//!
+//! [`run`] attacks a lab, and [`repair::run`] attacks a reader's script. The page calls them in a Web Worker, and
+//! `cutset` calls them natively to check the lessons' claims. Errors are clauses that the page puts into a sentence.
+
+mod lab;
+mod message;
+mod options;
+pub mod plans;
+pub mod progress;
+pub mod repair;
+mod report;
+mod schedules;
+mod shrink;
+
+pub use lab::{AttackedLab, DeclaredPromise, run, run_job};
+pub use message::{decode_message, encode_message};
+pub use options::{AttackOptions, FaultGroup, Preset, RUN_COUNTS};
+pub use report::{Counterexample, Mark, Outcome, Report, RunReport, Violation};

@@ -1,0 +1,19 @@
+//! The runs of an attack on a scripted Raft.
+//!
+//! A [`Plan`] is a list of steps such as "elect A, wait until B votes, restart B". The `runner` follows it in the
+//! simulator, watching the agreed fields, and records the timed actions that it took. Meanwhile election timers fire
+//! only when a step says so, so a plan reaches the same situation whatever the script's timeouts are.
+//! Only the verdict on the recorded scenario counts.
+
+mod network;
+mod plan;
+mod random;
+mod recovery;
+mod runner;
+mod traps;
+
+pub use plan::Plan;
+pub use random::random_plan;
+pub(crate) use recovery::with_time_to_recover;
+pub use runner::AttackedRaft;
+pub use traps::{Trap, traps};

@@ -1,0 +1,70 @@
+//! Waits for events, and gives up when they can no longer be expected.
+
+use protocol_ownraft::{Fields, Server};
+use sim::{ProcessId, Span};
+
+use super::Runner;
+
+impl Runner {
+    /// Returns whether the condition came true in time.
+    pub(super) fn wait_until(&mut self, longest: Span, is_met: impl Fn(&Self) -> bool) -> bool {
+        let end = self.network.now + longest;
+        while !self.network.is_over() {
+            if is_met(self) {
+                return true;
+            }
+            if self.network.now >= end {
+                break;
+            }
+            self.network.advance(end);
+        }
+        false
+    }
+
+    pub(super) fn wait_for_change(&mut self, id: ProcessId, has_changed: fn(&Fields, &Fields) -> bool) {
+        let Some(before) = self.server(id).map(|server| server.fields.clone()) else { return };
+        self.settle_unless(|it| it.server(id).is_some_and(|server| has_changed(&before, &server.fields)));
+    }
+
+    /// Waits until the cluster has settled, the condition is met, or the fields have stopped changing.
+    pub(super) fn settle_unless(&mut self, is_met: impl Fn(&Self) -> bool) {
+        loop {
+            // A leader may back up by only one entry for each heartbeat, which changes none of the fields.
+            let missing = |(leader, follower): (&Fields, &Fields)| {
+                leader.log.last_index() + 1 - leader.log.first_differing_index(&follower.log)
+            };
+            let rounds = 2 + self.leaders_with_followers().map(missing).max().unwrap_or(0);
+            let start = self.network.now;
+            let is_done = self.wait_until(Span(self.behaviour.round.0 * rounds), |it| is_met(it) || it.is_settled());
+            if is_done || self.network.is_over() || self.network.world().monitor().changed_at < start {
+                return;
+            }
+        }
+    }
+
+    pub(super) fn is_idle(&self) -> bool {
+        self.network.moving_messages().next().is_none()
+    }
+
+    fn is_settled(&self) -> bool {
+        let has_caught_up = |(leader, follower): (&Fields, &Fields)| {
+            follower.term == leader.term
+                && follower.commit >= leader.commit
+                && follower.log.prefix_digest(leader.log.last_index()) == Some(leader.log.digest())
+        };
+        let can_commit = |Server { id, fields, .. }: &Server| {
+            let last = fields.log.last_position();
+            fields.is_leader()
+                && last.term == fields.term
+                && last.index > fields.commit
+                && self.is_majority(self.reachable(*id).count())
+        };
+        self.is_idle() && self.leaders_with_followers().all(has_caught_up) && !self.servers().any(can_commit)
+    }
+
+    /// Pairs each leader with each server that it can reach.
+    fn leaders_with_followers(&self) -> impl Iterator<Item = (&Fields, &Fields)> {
+        let leaders = self.servers().filter(|server| server.fields.is_leader());
+        leaders.flat_map(|leader| self.reachable(leader.id).map(|other| (&leader.fields, &other.fields)))
+    }
+}

@@ -1,0 +1,254 @@
+//! The parts of a process that all scenes share: its button, its classes and its timers.
+
+use core::f32::consts::TAU;
+use core::fmt::Write as _;
+use std::sync::LazyLock;
+
+use maud::{Markup, html};
+use model::view::{ClientView, MachineView, NodeView, Role, Status, TimerView, Verdict, View};
+use sim::world::SLOWDOWN_UNIT;
+use sim::{Span, Time};
+
+use crate::canvas::fingerprint::{fingerprint, hash_point, hash_text};
+use crate::canvas::symbols::PERSON_PATH;
+use crate::layout::{Layout, TIMER_RADIUS};
+use crate::number::{Coord, sin_cos};
+use crate::words;
+
+/// Returns an epoch's colour class. Six colours repeat, and epoch 0 has none.
+pub fn epoch_class(epoch: u64) -> &'static str {
+    const EPOCH_CLASSES: [&str; 6] = ["t1", "t2", "t3", "t4", "t5", "t6"];
+    match epoch {
+        0 => "t0",
+        n => EPOCH_CLASSES[((n - 1) % 6) as usize],
+    }
+}
+
+/// Returns a role's class, which sets the ring's stroke.
+pub const fn role_class(status: Status, stance: Role) -> &'static str {
+    match (status, stance) {
+        (Status::Down, _) => "is-crashed",
+        (_, Role::Follower | Role::Standalone) => "is-follower",
+        (_, Role::Candidate) => "is-candidate",
+        (_, Role::Leader) => "is-leader",
+    }
+}
+
+/// Returns a role's protocol-neutral name, for `data-role`.
+pub(super) const fn role_attribute(node: &NodeView) -> &'static str {
+    match (node.status, node.role) {
+        (Status::Down, _) => "down",
+        (_, Role::Follower | Role::Standalone) => "follower",
+        (_, Role::Candidate) => "candidate",
+        (_, Role::Leader) => "leader",
+    }
+}
+
+/// A server's UI state.
+#[derive(Clone, Copy, Debug, Default)]
+pub struct NodeFlags {
+    pub(crate) selected: bool,
+    /// Whether it is the stage's tab stop.
+    pub(crate) tab_stop: bool,
+    /// Whether the reader has put it on a side in the side picker.
+    pub(crate) on_side: bool,
+}
+
+/// Hashes the appearance of a server's ring. Its timers' progress and its accessible name are left out, because they
+/// are updated in place.
+pub(crate) fn fingerprint_of(view: &NodeView, layout: &Layout, shown: NodeFlags) -> u64 {
+    let flags =
+        [view.election_timer.is_some(), view.heartbeat_timer.is_some(), shown.selected, shown.tab_stop, shown.on_side];
+    let flags = flags.iter().fold(u64::from(view.machine.is_faulty()), |all, flag| all << 1 | u64::from(*flag));
+    fingerprint(&[
+        flags,
+        view.status as u64,
+        view.role as u64,
+        view.epoch,
+        view.kind as u64,
+        layout.ring_radius.to_bits().into(),
+        hash_point(layout.position(view.id)),
+        hash_text(&view.name),
+        hash_text(&view.latest_timestamp),
+    ])
+}
+
+/// Draws a server's `ring` as a button. The stage has one tab stop, and the arrow keys move between servers.
+pub(crate) fn draw_server(view: &NodeView, layout: &Layout, all: &View, shown: NodeFlags, ring: &Markup) -> Markup {
+    let epoch_word = all.epoch_word;
+    let up = view.status.is_up_or_paused();
+    let term = if up { epoch_class(view.epoch) } else { "t0" };
+    let at = layout.position(view.id);
+    // The brackets stay in the picture, because there is text right above and below it.
+    let bracket_reach = (layout.link_end_radius() + 5.0).min(at.y.min(layout.viewport.size().1 - at.y) - 1.0).max(9.0);
+    html! {
+        g.node.(role_class(view.status, view.role)).(term).is-selected[shown.selected].is-on-side[shown.on_side].is-paused[view.status == Status::Paused]
+            data-node=(view.name) data-role=(role_attribute(view)) data-term=(view.epoch) data-process=(view.id.0)
+            role="button" tabindex=(if shown.tab_stop { "0" } else { "-1" })
+            aria-label=(words::node_accessible_name(view, epoch_word)) aria-pressed=(if shown.selected { "true" } else { "false" })
+            transform={ "translate(" (Coord(at.x)) " " (Coord(at.y)) ")" } {
+            circle.node-ground r=(Coord(layout.link_end_radius())) {}
+            (ring)
+            @if shown.on_side { path.side-mark d=(format!("M-{r} {y}H{r}", r = Coord(layout.ring_radius * 0.4), y = Coord(layout.ring_radius * 0.75))) {} }
+            @if shown.selected { path.select d=(selection_brackets_path(bracket_reach, 9.0)) {} }
+        }
+    }
+}
+
+/// Returns the path of four corner brackets around the origin.
+pub(crate) fn selection_brackets_path(r: f32, arm: f32) -> String {
+    let (r, s) = (Coord(r), Coord(r - arm));
+    format!("M-{r}-{s}V-{r}H-{s}M{s}-{r}H{r}V-{s}M{r} {s}V{r}H{s}M-{s} {r}H-{r}V{s}")
+}
+
+/// Describes a machine's faults briefly: `20 ms a step`, `disk lies`.
+pub(crate) fn describe_faults(view: &NodeView) -> String {
+    let MachineView {
+        slowdown_factor: slowdown,
+        fsync_lies,
+        clock_drift_ppm,
+        clock_offset_us,
+        unsynced_writes: _,
+        queued_inputs: _,
+    } = view.machine;
+    let mut out = String::new();
+    let mut add = |text: &str| {
+        if !out.is_empty() {
+            out.push_str(", ");
+        }
+        out.push_str(text);
+    };
+    if slowdown > 0 {
+        add(&format!("{} ms a step", u64::from(slowdown) * SLOWDOWN_UNIT.0 / 1_000));
+    }
+    if fsync_lies {
+        add("disk lies");
+    }
+    if clock_drift_ppm != 0 {
+        let (whole, rest) = (clock_drift_ppm.unsigned_abs() / 10_000, clock_drift_ppm.unsigned_abs() / 1_000 % 10);
+        let percent = if rest == 0 { whole.to_string() } else { format!("{whole}.{rest}") };
+        add(&format!("clock {percent} % {}", if clock_drift_ppm > 0 { "fast" } else { "slow" }));
+    }
+    if clock_offset_us != 0 {
+        let by = clock_offset_us.unsigned_abs() / 1_000;
+        add(&format!("clock {by} ms {}", if clock_offset_us > 0 { "ahead" } else { "behind" }));
+    }
+    out
+}
+
+fn sin_cos_of_turn(part: f32) -> (f32, f32) {
+    sin_cos(part * TAU)
+}
+
+/// Returns the arc for a timer's remaining time, clockwise from 12 o'clock.
+pub fn timer_arc_path(timer: TimerView, now: Time, radius: f32) -> String {
+    let left = timer_fraction_left(timer, now);
+    let (sin, cos) = sin_cos_of_turn(left);
+    let long = u8::from(left > 0.5);
+    format!("M0-{r}A{r} {r} 0 {long} 1 {} {}", Coord(radius * sin), Coord(-radius * cos), r = Coord(radius))
+}
+
+/// Returns the dash array for a timer's remaining time, on a bar of length 100.
+pub fn timer_dash_array(timer: TimerView, now: Time) -> String {
+    format!("{} 100", Coord(timer_fraction_left(timer, now) * 100.0))
+}
+
+/// Returns a timer's remaining time as a fraction of the full ring.
+pub fn timer_fraction_left(timer: TimerView, now: Time) -> f32 {
+    (timer.fires_at.since(now).0 as f32 / timer.max_duration.0.max(1) as f32).clamp(0.0, 0.998)
+}
+
+/// Returns the tick that marks where the current countdown started.
+pub fn timer_start_path(timer: TimerView) -> String {
+    let (sin, cos) =
+        sin_cos_of_turn((timer.fires_at.since(timer.set_at).0 as f32 / timer.max_duration.0.max(1) as f32).min(1.0));
+    let (a, b) = (TIMER_RADIUS - 3.0, TIMER_RADIUS + 4.0);
+    format!("M{} {}L{} {}", Coord(a * sin), Coord(-a * cos), Coord(b * sin), Coord(-b * cos))
+}
+
+/// Returns the paths of a leader's heartbeat ticks: elapsed, then remaining.
+pub fn heartbeat_tick_paths(timer: TimerView, now: Time) -> (&'static str, &'static str) {
+    let from =
+        HEARTBEAT_TICKS_PATH.bytes().enumerate().filter(|(_, byte)| *byte == b'M').nth(elapsed_tick_count(timer, now));
+    HEARTBEAT_TICKS_PATH.split_at(from.map_or(HEARTBEAT_TICKS_PATH.len(), |(at, _)| at))
+}
+
+/// The path of all ticks, clockwise from 12 o'clock.
+static HEARTBEAT_TICKS_PATH: LazyLock<String> = LazyLock::new(|| {
+    let mut path = String::new();
+    for i in 0..TICK_COUNT {
+        let (sin, cos) = sin_cos_of_turn(i as f32 / TICK_COUNT as f32);
+        let (a, b) = (TIMER_RADIUS, TIMER_RADIUS + 4.0);
+        let _ = write!(path, "M{} {}L{} {}", Coord(a * sin), Coord(-a * cos), Coord(b * sin), Coord(-b * cos));
+    }
+    path
+});
+
+const TICK_COUNT: usize = 20;
+
+pub fn elapsed_tick_count(timer: TimerView, now: Time) -> usize {
+    let full = timer.fires_at.since(timer.set_at).0.max(1) as f32;
+    (now.since(timer.set_at).0 as f32 / full * TICK_COUNT as f32) as usize
+}
+
+/// Returns a client's accessible name.
+pub(super) fn client_aria_label(view: &ClientView) -> String {
+    let waits = view.pending_op.as_ref().map_or_else(String::new, |(op, _)| [", waits for ", op].concat());
+    ["Client ", &view.name, &waits].concat()
+}
+
+/// Draws a person, centred on the origin.
+pub(crate) fn draw_person_icon() -> Markup {
+    html! {
+        path.person d=(PERSON_PATH) transform="scale(1.45)" {}
+        path.strike.is-ground d="M-17 20L17-20" {}
+        path.strike d="M-17 20L17-20" {}
+    }
+}
+
+/// Returns a person's class for their last request's outcome: hollow while waiting, solid if served, struck through if
+/// refused, and dashed if unanswered.
+pub(crate) const fn outcome_class(ended: Option<Verdict>) -> &'static str {
+    match ended {
+        None => "is-waiting",
+        Some(Verdict::Ok) => "is-served",
+        Some(Verdict::Failed) => "is-refused",
+        Some(Verdict::Unknown) => "is-untold",
+    }
+}
+
+/// Returns how long a client must wait before its last outcome gives way to "waiting", so that quick requests don't
+/// flicker. The delay is constant in real time, at any playback speed.
+pub(crate) const fn waiting_label_delay(slowed: u32) -> Span {
+    const REAL_TIME_DELAY: Span = Span::from_millis(150);
+    if slowed == 0 { Span(REAL_TIME_DELAY.0 * 5) } else { Span(REAL_TIME_DELAY.0 / slowed as u64) }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn hues_cycle_through_six() {
+        assert_eq!([0, 1, 6, 7, 12, 13].map(epoch_class), ["t0", "t1", "t6", "t1", "t6", "t1"]);
+    }
+
+    #[test]
+    fn an_arc_is_as_long_as_what_is_left_of_the_timer() {
+        let timer =
+            TimerView { name: "election", set_at: Time(0), fires_at: Time(200_000), max_duration: Span(400_000) };
+        assert_eq!(
+            timer_arc_path(timer, Time(100_000), TIMER_RADIUS),
+            "M0-42A42 42 0 0 1 42 0",
+            "a quarter of the ring"
+        );
+        assert_eq!(timer_arc_path(timer, Time(200_000), TIMER_RADIUS), "M0-42A42 42 0 0 1 0 -42", "nothing");
+    }
+
+    #[test]
+    fn ticks_go_pale_as_the_heartbeat_comes_near() {
+        let timer = TimerView { name: "election", set_at: Time(0), fires_at: Time(50_000), max_duration: Span(50_000) };
+        let (gone, left) = heartbeat_tick_paths(timer, Time(25_000));
+        assert_eq!((gone.matches('M').count(), left.matches('M').count()), (10, 10));
+    }
+}

@@ -1,0 +1,120 @@
+//! The scenes. The page fetches them with the labs that use them, in two chunks: [`requests`] and [`systems`].
+//!
+//! Each implements `Scene` for its view, and has one entry in its chunk's table. It places the processes and routes
+//! their links, so that the stage can make them pressable ([`crate::illustration`]).
+
+mod attempts;
+mod bars;
+mod chain;
+mod commit;
+mod curve;
+mod designs;
+pub mod drawings;
+mod fan;
+mod fleet;
+mod gossip;
+mod keys;
+mod lanes;
+mod machines;
+mod members;
+mod merge;
+mod pipeline;
+mod pool;
+mod program;
+mod queue;
+pub(crate) mod replicas;
+pub mod requests;
+pub mod ring;
+mod scene;
+mod scene_canvas;
+mod services;
+mod sites;
+pub mod systems;
+#[cfg(test)]
+mod tests;
+mod topic;
+pub(crate) mod trace;
+mod traffic;
+mod tried;
+mod watchers;
+
+use core::cell::RefCell;
+
+use maud::Markup;
+use model::view::scene::SceneKind;
+use sim::{ProcessId, Time};
+
+use self::scene::Scene;
+use self::scene_canvas::SceneCanvas;
+pub use self::trace::step_row::draw_step_row;
+use crate::facts::LabFacts;
+use crate::figures::render_run_statistics;
+use crate::illustration::Illustration;
+use crate::viewport::Viewport;
+
+/// The table of one chunk's scenes. It returns `None` for a lab whose scene is in another.
+pub struct SceneSet(fn(&LabFacts<'_>) -> Option<Box<dyn Scene>>);
+
+thread_local! {
+    /// The sets that the page has loaded.
+    #[cfg(target_arch = "wasm32")]
+    static LOADED_SETS: RefCell<Vec<&'static SceneSet>> = const { RefCell::new(Vec::new()) };
+    #[cfg(not(target_arch = "wasm32"))]
+    static LOADED_SETS: RefCell<Vec<&'static SceneSet>> = RefCell::new(vec![&requests::SCENES, &systems::SCENES]);
+}
+
+/// Makes a chunk's scenes available to [`draw_scene`].
+pub fn add_scenes(set: &'static SceneSet) {
+    LOADED_SETS.with_borrow_mut(|sets| sets.push(set));
+}
+
+/// The marks of the scene that was drawn last, so that its key needn't draw it again during playback.
+#[derive(Default)]
+struct DrawnMarks {
+    at: Option<Time>,
+    marks: Vec<(Markup, String)>,
+}
+
+/// Draws a lab's scene at its cursor.
+pub fn draw_scene(facts: &LabFacts<'_>, frame: Viewport) -> Option<Illustration> {
+    let illustration = illustrate(facts, frame)?;
+    let drawn = DrawnMarks { at: Some(facts.snapshot.view.at), marks: illustration.legend_entries.clone() };
+    facts.memory.get_or_default::<RefCell<DrawnMarks>>().replace(drawn);
+    Some(illustration)
+}
+
+fn illustrate(facts: &LabFacts<'_>, frame: Viewport) -> Option<Illustration> {
+    let scene = find_scene(facts)?;
+    let mut canvas = SceneCanvas::new(facts, frame);
+    scene.draw(&mut canvas);
+    Some(canvas.into_illustration())
+}
+
+/// Returns a lab's scene at its cursor, unless its settings allow none.
+fn find_scene(facts: &LabFacts<'_>) -> Option<Box<dyn Scene>> {
+    LOADED_SETS.with_borrow(|sets| sets.iter().find_map(|set| set.0(facts)))
+}
+
+/// Draws the figures under a scene. Where the scene has them itself, they are only for screen readers.
+pub fn render_scene_statistics(facts: &LabFacts<'_>) -> Markup {
+    match find_scene(facts) {
+        Some(scene) => scene.describe(facts),
+        None if facts.lesson_text.stake.scene().is_some_and(SceneKind::follows_requests) => Markup::default(),
+        None => render_run_statistics(facts),
+    }
+}
+
+/// Returns the spare machines that the scene leaves out, because nobody has started them.
+pub fn unused_servers(facts: &LabFacts<'_>) -> Vec<ProcessId> {
+    find_scene(facts).map(|scene| scene.unused_servers(facts)).unwrap_or_default()
+}
+
+/// Returns the marks that are in the scene, each with its meaning.
+pub(crate) fn visible_marks(facts: &LabFacts<'_>) -> Vec<(Markup, String)> {
+    let drawn = facts.memory.get_or_default::<RefCell<DrawnMarks>>().take();
+    if facts.playing && drawn.at == Some(facts.snapshot.view.at) {
+        drawn.marks
+    } else {
+        illustrate(facts, facts.viewport).map(|illustration| illustration.legend_entries).unwrap_or_default()
+    }
+}

@@ -1,0 +1,24 @@
+//! What every scene implements.
+
+use maud::Markup;
+use sim::ProcessId;
+
+use super::scene_canvas::SceneCanvas;
+use crate::facts::LabFacts;
+use crate::figures::render_run_statistics;
+
+/// A kind of picture. It is implemented for the view that a protocol fills.
+pub(super) trait Scene {
+    /// Draws the marks, places the processes and routes their links.
+    fn draw(&self, canvas: &mut SceneCanvas<'_>);
+
+    /// Renders the figures under the picture, and its description for screen readers.
+    fn describe(&self, facts: &LabFacts<'_>) -> Markup {
+        render_run_statistics(facts)
+    }
+
+    /// Returns the spare machines that the picture leaves out, because nobody has started them.
+    fn unused_servers(&self, _facts: &LabFacts<'_>) -> Vec<ProcessId> {
+        Vec::new()
+    }
+}
