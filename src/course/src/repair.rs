@@ -48,7 +48,7 @@ impl Repair {
     pub fn attack_and_warn(&self, source: &str, run_count: u32, warn: &mut dyn FnMut(Warning)) -> AttackResult {
         let mut result = AttackResult::default();
         let mut record = |report| result.record(report, warn);
-        if let Err(error) = repair::run(&self.exercise.schedules, source, &Task::Attack(run_count), &mut record) {
+        if let Err(error) = repair::run(&self.exercise.attack, source, &Task::Attack(run_count), &mut record) {
             result.failure_summary = Some(error);
         }
         result

@@ -17,3 +17,22 @@ pub use random::random_plan;
 pub(crate) use recovery::with_time_to_recover;
 pub use runner::AttackedRaft;
 pub use traps::{Trap, traps};
+
+#[cfg(test)]
+mod tests {
+    use check::hunt::checker::all_healed_at;
+    use protocol_ownraft::Stage;
+    use registry::ProtocolConfig;
+
+    use super::*;
+
+    #[test]
+    fn every_trap_ends_with_its_faults_undone_or_with_a_minority_down() {
+        let raft = AttackedRaft::new(Stage::Serve.solution(), Stage::Serve);
+        for trap in traps(Stage::Serve) {
+            let run = raft.record(&trap.plan, 1);
+            let run = run.with_protocol(ProtocolConfig::OwnRaft(run.protocol.clone()));
+            assert!(all_healed_at(&run).is_some(), "{}", trap.title);
+        }
+    }
+}

@@ -20,14 +20,14 @@ impl Plan {
     /// Removes the steps that a failure doesn't need. It keeps each `Settle`, so that one thing happens at a time.
     #[must_use]
     pub fn shrink(&self, still_fails: &dyn Fn(&Self) -> bool) -> Self {
-        let is_pause = |index: &usize| self.steps[*index] == Step::Settle;
+        let is_settle = |index: &usize| self.steps[*index] == Step::Settle;
         let with_only = |kept: &[usize]| {
-            let indexes = (0..self.steps.len()).filter(|index| is_pause(index) || kept.contains(index));
+            let indexes = (0..self.steps.len()).filter(|index| is_settle(index) || kept.contains(index));
             let mut steps: Vec<Step> = indexes.map(|index| self.steps[index]).collect();
             steps.dedup_by(|a, b| [*a, *b] == [Step::Settle; 2]);
             Self { steps, ..self.clone() }
         };
-        let mut kept: Vec<usize> = (0..self.steps.len()).filter(|index| !is_pause(index)).collect();
+        let mut kept: Vec<usize> = (0..self.steps.len()).filter(|index| !is_settle(index)).collect();
         let count = kept.len();
         remove_unneeded(&mut kept, &|fewer| still_fails(&with_only(fewer)));
         if kept.len() == count { self.clone() } else { with_only(&kept) }
@@ -35,6 +35,7 @@ impl Plan {
 }
 
 /// A step that isn't possible does nothing, and a wait ends once nothing more happens. So any list is a valid plan.
+/// The runner's `RECOVERY` has to undo each fault that lasts, or the cluster's progress goes unchecked.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Step {
     /// Separates these servers from the others, in place of any earlier partition. Clients reach all of them.

@@ -2,7 +2,7 @@
 
 use serde::{Deserialize, Serialize};
 
-use super::run_source::Schedules;
+use super::run_source::AttackSpec;
 
 /// The data embedded in a repair's page.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
@@ -11,8 +11,8 @@ pub struct Exercise {
     pub script: String,
     /// A source without the bug.
     pub solution: String,
-    pub schedules: Schedules,
-    /// In the order of [`Schedules::traps`].
+    pub attack: AttackSpec,
+    /// In the order of [`AttackSpec::traps`].
     pub trap_titles: Vec<String>,
 }
 
@@ -43,7 +43,7 @@ pub enum ExerciseKind {
 
 impl Exercise {
     pub const fn kind(&self) -> ExerciseKind {
-        if self.schedules.raft_stage.is_some() { ExerciseKind::RaftStage } else { ExerciseKind::Repair }
+        if self.attack.raft_stage.is_some() { ExerciseKind::RaftStage } else { ExerciseKind::Repair }
     }
 
     /// Returns the task that opens one of an attack's runs, given the codes of the runs so far.
@@ -51,7 +51,7 @@ impl Exercise {
         let index = number as usize - 1;
         match self.kind() {
             ExerciseKind::Repair => {
-                self.schedules.traps.get(index).or(run_codes.get(index)).map(|code| Task::Open(number, code.clone()))
+                self.attack.traps.get(index).or(run_codes.get(index)).map(|code| Task::Open(number, code.clone()))
             }
             ExerciseKind::RaftStage => Some(Task::Regenerate(number)),
         }
@@ -87,12 +87,12 @@ mod tests {
     #[test]
     fn a_repair_opens_a_run_by_its_code_and_a_stage_by_its_number() {
         let mut exercise = Exercise::default();
-        exercise.schedules.traps.push("trap".to_owned());
+        exercise.attack.traps.push("trap".to_owned());
         let codes = ["reported", "generated"].map(str::to_owned);
         let opened = [1, 2, 3].map(|number| exercise.task_to_open(number, &codes));
         assert_eq!(opened, [Some(Task::Open(1, "trap".into())), Some(Task::Open(2, "generated".into())), None]);
 
-        exercise.schedules.raft_stage = Some(Stage::Elect);
+        exercise.attack.raft_stage = Some(Stage::Elect);
         assert_eq!(exercise.task_to_open(3, &[]), Some(Task::Regenerate(3)));
     }
 

@@ -25,37 +25,37 @@ use runs::RunGenerator;
 use scenarios::decode_with_source;
 
 pub use exercise::{Exercise, ExerciseKind, Task};
-pub use run_source::Schedules;
+pub use run_source::AttackSpec;
 pub use scenarios::RUN_LENGTH;
 pub use shown_run::{Cursor, Origin, Replay};
 
 /// The entry point of a repair's worker. `job` holds the arguments of [`run`]; see [`super::encode_message`].
 pub fn run_repair_job(job: &str, report: &mut dyn FnMut(Report)) -> Result<(), String> {
-    let (schedules, source, task) = decode_job(job)?;
-    run_task::<RunGenerator>(&schedules, &source, &task, &HandlerCache::enable(), report)
+    let (spec, source, task) = decode_job(job)?;
+    run_task::<RunGenerator>(&spec, &source, &task, &HandlerCache::enable(), report)
 }
 
 /// The same for a Raft stage. The two are separate so that neither page fetches the other's attack.
 pub fn run_raft_job(job: &str, report: &mut dyn FnMut(Report)) -> Result<(), String> {
-    let (schedules, source, task) = decode_job(job)?;
-    run_task::<RaftRuns>(&schedules, &source, &task, &HandlerCache::enable(), report)
+    let (spec, source, task) = decode_job(job)?;
+    run_task::<RaftRuns>(&spec, &source, &task, &HandlerCache::enable(), report)
 }
 
-fn decode_job(job: &str) -> Result<(Schedules, String, Task), &'static str> {
+fn decode_job(job: &str) -> Result<(AttackSpec, String, Task), &'static str> {
     decode_message(job).ok_or(VERSION_MISMATCH)
 }
 
 /// Performs a task. Mistakes in `source` go to `report`; an error means that a run can't be decoded or started.
-pub fn run(schedules: &Schedules, source: &str, task: &Task, report: &mut dyn FnMut(Report)) -> Result<(), String> {
+pub fn run(spec: &AttackSpec, source: &str, task: &Task, report: &mut dyn FnMut(Report)) -> Result<(), String> {
     let cache = HandlerCache::enable();
-    match schedules.raft_stage {
-        Some(_) => run_task::<RaftRuns>(schedules, source, task, &cache, report),
-        None => run_task::<RunGenerator>(schedules, source, task, &cache, report),
+    match spec.raft_stage {
+        Some(_) => run_task::<RaftRuns>(spec, source, task, &cache, report),
+        None => run_task::<RunGenerator>(spec, source, task, &cache, report),
     }
 }
 
 fn run_task<'a, Runs: RunSource<'a>>(
-    schedules: &Schedules,
+    spec: &AttackSpec,
     source: &'a str,
     task: &Task,
     cache: &'a HandlerCache,
@@ -67,8 +67,8 @@ fn run_task<'a, Runs: RunSource<'a>>(
         return Ok(());
     }
 
-    let example = decode_with_source(&schedules.example, source)?;
-    let replays_example = matches!(task, Task::Replay(code) if *code == schedules.example);
+    let example = decode_with_source(&spec.example, source)?;
+    let replays_example = matches!(task, Task::Replay(code) if *code == spec.example);
     if runs_source && !replays_example {
         let (_, sequence) = check_and_record(&example)?;
         report(Report::Warnings(sequence.warnings));
@@ -76,18 +76,16 @@ fn run_task<'a, Runs: RunSource<'a>>(
 
     let decode_for_this_repair = |code: &str, source: &str| {
         let scenario = decode_with_source(code, source)?;
-        let is_same_repair = Runs::is_same_exercise(&scenario, &decode_with_source(&schedules.example, source)?);
+        let is_same_repair = Runs::is_same_exercise(&scenario, &decode_with_source(&spec.example, source)?);
         if is_same_repair { Ok(scenario) } else { Err("the run belongs to another repair".to_owned()) }
     };
     match task {
-        Task::Attack(run_count) => {
-            attack_loop::run(*run_count, &mut Runs::new(schedules, source, cache)?, cache, report)
-        }
+        Task::Attack(run_count) => attack_loop::run(*run_count, &mut Runs::new(spec, source, cache)?, cache, report),
         Task::Open(number, code) => {
-            Runs::new(schedules, source, cache)?.shrink_and_replay(*number, &decode_with_source(code, source)?, report)
+            Runs::new(spec, source, cache)?.shrink_and_replay(*number, &decode_with_source(code, source)?, report)
         }
         Task::Regenerate(number) => {
-            let mut runs = Runs::new(schedules, source, cache)?;
+            let mut runs = Runs::new(spec, source, cache)?;
             let scenario = runs.regenerate(*number).ok_or("its runs can't be generated from their numbers")?;
             runs.shrink_and_replay(*number, &scenario, report)
         }

@@ -12,7 +12,7 @@ use registry::{ProtocolConfig, Scenario};
 use sim::{Action, Initiator, Network, ProcessId, Span, Time};
 
 use super::replay::{CheckedRun, SHRINK_BUDGET, check, find_violation, replay, verdict_of};
-use super::run_source::{Failure, FailureKind, RunSource, Schedules};
+use super::run_source::{AttackSpec, Failure, FailureKind, RunSource};
 use super::scenarios::encode_without_source;
 use crate::options::{AttackOptions, FaultGroup};
 use crate::plans::{self, AttackedRaft, Plan, Trap};
@@ -31,8 +31,8 @@ const HUNT_LATENCY: (Span, Span) = (Span::from_millis(2), Span::from_millis(15))
 /// A counterexample keeps running this long, so that the reader can see the consequences.
 const TIME_AFTER_VIOLATION: Span = Span::from_millis(500);
 
-impl Schedules {
-    /// Returns the schedules of a stage. Its traps depend on the script, so they have no codes.
+impl AttackSpec {
+    /// Returns the attack on a stage. Its traps depend on the script, so they have no codes.
     pub fn of_raft(stage: Stage) -> Self {
         let example = encode_without_source(&registered(&clusters::example("", stage)));
         Self { example, raft_stage: Some(stage), ..Self::default() }
@@ -138,8 +138,8 @@ impl RaftRuns<'_> {
 }
 
 impl<'a> RunSource<'a> for RaftRuns<'a> {
-    fn new(schedules: &Schedules, source: &'a str, cache: &'a HandlerCache) -> Result<Self, String> {
-        let stage = schedules.raft_stage.ok_or("it is no Raft stage")?;
+    fn new(spec: &AttackSpec, source: &'a str, cache: &'a HandlerCache) -> Result<Self, String> {
+        let stage = spec.raft_stage.ok_or("it is no Raft stage")?;
         Ok(Self {
             stage,
             target: AttackedRaft::new(source, stage),

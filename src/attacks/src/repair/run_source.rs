@@ -8,9 +8,9 @@ use super::replay::CheckedRun;
 use crate::options::FaultGroup;
 use crate::report::Report;
 
-/// A repair's runs, as run codes. They contain no source, because each job supplies that.
+/// What an exercise is attacked with. Its run codes contain no source, because each job supplies that.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Schedules {
+pub struct AttackSpec {
     /// A run without faults, which shows what the script does.
     pub example: String,
     /// Runs that expose the planted bug or a tempting wrong fix.
@@ -23,7 +23,7 @@ pub struct Schedules {
 
 /// The runs of an attack, numbered from 1. The traps come first.
 pub(super) trait RunSource<'a>: Sized {
-    fn new(schedules: &Schedules, source: &'a str, cache: &'a HandlerCache) -> Result<Self, String>;
+    fn new(spec: &AttackSpec, source: &'a str, cache: &'a HandlerCache) -> Result<Self, String>;
 
     /// Whether a run belongs to the same exercise as the example. Both have the same script.
     fn is_same_exercise(run: &Scenario, example: &Scenario) -> bool;

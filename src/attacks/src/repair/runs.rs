@@ -8,7 +8,7 @@ use registry::scripts::{HandlerCache, NO_ERRORS};
 use sim::Span;
 
 use super::replay::{CheckedRun, check, check_until_answered, find_violation, shrink_and_replay};
-use super::run_source::{RunSource, Schedules};
+use super::run_source::{AttackSpec, RunSource};
 use super::scenarios::{decode_with_source, encode_without_source, with_faults_undone, with_time_to_answer};
 use crate::options::{AttackOptions, FaultGroup};
 use crate::report::{Mark, Report};
@@ -87,17 +87,17 @@ impl RunGenerator<'_> {
 }
 
 impl<'a> RunSource<'a> for RunGenerator<'a> {
-    fn new(schedules: &Schedules, source: &'a str, cache: &'a HandlerCache) -> Result<Self, String> {
-        let base = Scenario { script: Vec::new(), ..decode_with_source(&schedules.example, source)? };
-        let injects = |group| schedules.faults.contains(&group);
+    fn new(spec: &AttackSpec, source: &'a str, cache: &'a HandlerCache) -> Result<Self, String> {
+        let base = Scenario { script: Vec::new(), ..decode_with_source(&spec.example, source)? };
+        let injects = |group| spec.faults.contains(&group);
         let delays = injects(FaultGroup::Messages);
         let faults =
             Faults { crashes: injects(FaultGroup::Crashes), losses: delays || injects(FaultGroup::Cuts), delays };
         let target =
             AttackedScript::new(&base, base.protocol.script_config().ok_or("its nodes run no script")?, faults);
         Ok(Self {
-            traps: schedules.traps.iter().map(|code| decode_with_source(code, source)).collect::<Result<_, _>>()?,
-            options: AttackOptions { faults: schedules.faults.clone(), ..AttackOptions::default() }.hunt_options(&base),
+            traps: spec.traps.iter().map(|code| decode_with_source(code, source)).collect::<Result<_, _>>()?,
+            options: AttackOptions { faults: spec.faults.clone(), ..AttackOptions::default() }.hunt_options(&base),
             base,
             outages: target.outages(),
             target,

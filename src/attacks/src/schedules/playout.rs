@@ -34,7 +34,7 @@ pub(super) type Nodes = u8;
 
 /// A move of the adversary. One that isn't possible does nothing.
 #[derive(Clone, Debug)]
-pub(super) enum AdversaryStep {
+pub(super) enum AdversaryMove {
     /// From now on, only the messages among these nodes arrive.
     Connect(Nodes),
     /// From now on, replies arrive or don't.
@@ -48,7 +48,7 @@ pub(super) enum AdversaryStep {
     /// The first two clients make these requests, which arrive right after each other.
     AskTogether([Request; 2]),
     /// Time passes until the messages that are under way are due.
-    Step,
+    Hop,
     Wait(Span),
     /// Time passes until a message between nodes is under way, for scripts that send only from a timer.
     AwaitMessage,
@@ -61,7 +61,7 @@ pub(super) enum AdversaryStep {
     /// The latest message arrives again, before its node has handled its messages to itself.
     Repeat,
     /// The nth latest stalled message arrives now, and its two ends are connected.
-    Resume {
+    DeliverStalled {
         nth: u8,
     },
     /// The messages that are under way don't arrive, and no nodes are connected.
@@ -110,7 +110,7 @@ struct Machine {
 
 impl<'a> Playout<'a> {
     /// Plays the moves until an invariant is violated. Then it heals the network, and makes the final requests.
-    pub(super) fn play(target: &'a AttackedScript, seed: u64, moves: &[AdversaryStep]) -> Self {
+    pub(super) fn play(target: &'a AttackedScript, seed: u64, moves: &[AdversaryMove]) -> Self {
         let process_count = target.protocol.process_count();
         let mut playout = Self {
             target,
@@ -171,28 +171,28 @@ impl<'a> Playout<'a> {
         script.into_iter().map(|(at, action)| Scheduled { at, by: Initiator::Lesson, action }).collect()
     }
 
-    fn apply(&mut self, next: &AdversaryStep) {
+    fn apply(&mut self, next: &AdversaryMove) {
         match *next {
-            AdversaryStep::Connect(nodes) => self.connected = nodes,
-            AdversaryStep::Replies(arrive) => self.passes_replies = arrive,
-            AdversaryStep::Ask { client, ref request, node } => _ = self.ask(client, request, node),
-            AdversaryStep::AskTogether(ref requests) => {
+            AdversaryMove::Connect(nodes) => self.connected = nodes,
+            AdversaryMove::Replies(arrive) => self.passes_replies = arrive,
+            AdversaryMove::Ask { client, ref request, node } => _ = self.ask(client, request, node),
+            AdversaryMove::AskTogether(ref requests) => {
                 let first = self.sent.len();
                 (0..).zip(requests).for_each(|(client, request)| self.request(client, request));
                 self.passed_requests = first..self.sent.len();
                 self.advance_to(self.now + LATENCY);
             }
-            AdversaryStep::Step => self.step(),
-            AdversaryStep::Wait(span) => self.advance_to(self.now + span),
-            AdversaryStep::Redeliver { to, hop, nth } => {
+            AdversaryMove::Hop => self.step(),
+            AdversaryMove::Wait(span) => self.advance_to(self.now + span),
+            AdversaryMove::Redeliver { to, hop, nth } => {
                 self.deliver_old(nth, &|it| contains(to, it.to) && hop.is_none_or(|hop| hop == it.hop));
             }
-            AdversaryStep::Resume { nth } => {
+            AdversaryMove::DeliverStalled { nth } => {
                 if let Some(index) = self.deliver_old(nth, &|it| it.is_stalled && it.arrivals.is_empty()) {
                     self.connected = 1 << self.sent[index].from.0 | 1 << self.sent[index].to.0;
                 }
             }
-            AdversaryStep::AwaitMessage => {
+            AdversaryMove::AwaitMessage => {
                 let end = self.now + LONG_TIMER;
                 while !self.sent[self.due_count..].iter().any(|it| matches!(it.message, Message::Peer(_)))
                     && let Some(next) = self.next_time().filter(|next| *next <= end && !self.is_broken())
@@ -200,18 +200,18 @@ impl<'a> Playout<'a> {
                     self.advance_to(next);
                 }
             }
-            AdversaryStep::Repeat => {
+            AdversaryMove::Repeat => {
                 if let Some(index) = self.last_delivered {
                     self.advance_to_free_instant(INSTANT);
                     self.deliver(index);
                 }
             }
-            AdversaryStep::Hold => {
+            AdversaryMove::Hold => {
                 (self.connected, self.held.start) = (0, self.due_count);
                 self.step();
                 self.held.end = self.due_count;
             }
-            AdversaryStep::Release(nodes) => {
+            AdversaryMove::Release(nodes) => {
                 self.connected = nodes;
                 for index in self.held.clone() {
                     if contains(nodes, self.sent[index].from) && contains(nodes, self.sent[index].to) {
@@ -220,7 +220,7 @@ impl<'a> Playout<'a> {
                     }
                 }
             }
-            AdversaryStep::Restart { node, at_once } => {
+            AdversaryMove::Restart { node, at_once } => {
                 self.advance_to_free_instant(if at_once { INSTANT } else { MOMENT });
                 self.actions.extend([(self.now, Action::Crash(node.into())), (self.now, Action::Restart(node.into()))]);
                 self.timers.retain(|(_, owner, _)| *owner != node);

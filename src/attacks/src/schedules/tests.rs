@@ -30,7 +30,7 @@ fn the_simulator_finds_a_wrong_answer_exactly_when_the_playout_does() {
     ];
     let _cache = HandlerCache::enable();
     for (service, nodes, name) in cases {
-        let path = format!("{}/../../../tests/repairs/{name}.rhai", env!("CARGO_MANIFEST_DIR"));
+        let path = format!("{}/../../tests/repairs/{name}.rhai", env!("CARGO_MANIFEST_DIR"));
         let (mut scenario, target) = target(service, nodes, &std::fs::read_to_string(path).unwrap());
         let mut verdicts = [0; 2];
         for seed in testing::seeds(2_000) {

@@ -48,7 +48,7 @@ pub(super) fn run(options: &Options) -> Result<(), CliError> {
         if *outcome == Outcome::Broken {
             let is_one_of_several = result.failure_run == Some(number) && result.count(&Outcome::Broken) > 1;
             let remark =
-                if is_one_of_several && repair.exercise.schedules.raft_stage.is_some() { " (shown below)" } else { "" };
+                if is_one_of_several && repair.exercise.attack.raft_stage.is_some() { " (shown below)" } else { "" };
             output::println(format_args!("Failed the trap: {title}{remark}"));
         }
     }

@@ -1,6 +1,6 @@
 //! Decides which repair exercises a course has, and resolves each.
 
-use attacks::repair::{Exercise, RUN_LENGTH, Schedules};
+use attacks::repair::{AttackSpec, Exercise, RUN_LENGTH};
 use attacks::{FaultGroup, plans};
 use labs::encode_run;
 use model::scenario::ClientConfig;
@@ -92,7 +92,7 @@ fn resolve_raft_stage(id: &str, Parsed { toml, spec }: &Parsed<'_, RaftStageSpec
         exercise: Exercise {
             script: stage.starting_script().to_owned(),
             solution: stage.solution().to_owned(),
-            schedules: Schedules::of_raft(stage),
+            attack: AttackSpec::of_raft(stage),
             trap_titles: plans::traps(stage).iter().map(|trap| trap.title.to_owned()).collect(),
         },
     })
@@ -117,13 +117,13 @@ fn resolve_script_repair(id: &str, Parsed { toml, spec }: &Parsed<'_, RepairSpec
         exercise: Exercise {
             script: spec.script.get_ref().replace("\r\n", "\n"),
             solution: spec.solution.get_ref().replace("\r\n", "\n"),
-            schedules: resolve_schedules(spec, *toml, service)?,
+            attack: resolve_attack(spec, *toml, service)?,
             trap_titles: spec.trap.iter().map(|trap| render("trap", &trap.title)).collect(),
         },
     })
 }
 
-fn resolve_schedules(spec: &RepairSpec, toml: Snippet<'_>, service: Service) -> Option<Schedules> {
+fn resolve_attack(spec: &RepairSpec, toml: Snippet<'_>, service: Service) -> Option<AttackSpec> {
     if spec.trap.len() > TRAPS_MAX {
         toml.at_key("trap").error(format!("there are {} traps", spec.trap.len()), format!("keep at most {TRAPS_MAX}"));
     }
@@ -144,7 +144,7 @@ fn resolve_schedules(spec: &RepairSpec, toml: Snippet<'_>, service: Service) -> 
         Some(names) => names.iter().filter_map(|name| parse_fault_group(toml.field_by_key("faults", name))).collect(),
         None => DEFAULT_FAULTS.to_vec(),
     };
-    Some(Schedules {
+    Some(AttackSpec {
         example: encode_schedule(&spec.example, toml, &base),
         traps: spec.trap.iter().map(|trap| encode_schedule(&trap.at, toml, &base)).collect(),
         faults,

@@ -29,6 +29,8 @@ struct Change {
     edits: Vec<(String, String)>,
     /// The promise that the changed script breaks, unless it is right.
     breaks: Option<String>,
+    /// The title of a trap that has to catch it.
+    trap: Option<String>,
 }
 
 fn read(file: &str) -> String {
@@ -68,6 +70,10 @@ fn check(variant: &Variant) -> Vec<AttackResult> {
         let summary = result.failure_summary.as_deref().unwrap_or_default();
         let is_expected = change.breaks.as_ref().map_or(result.has_survived(), |promise| summary.contains(promise));
         assert!(is_expected, "{}, in {name}: expected {:?}, got `{summary}`", variant.name, change.breaks);
+        if let Some(title) = &change.trap {
+            let trap = repair.exercise.trap_titles.iter().position(|other| other == title).expect(title);
+            assert_eq!(result.outcomes[trap], Outcome::Broken, "{}, in {name}: {title}", variant.name);
+        }
         result
     };
     variant.rafts.iter().map(check_one).collect()
@@ -156,7 +162,7 @@ fn a_counterexample_opens_from_its_link_and_from_its_number_until_it_is_fixed() 
         let exercise = &repair.exercise;
         let violation = |source: &str, task: &Task| {
             let mut last_report = None;
-            attacks::repair::run(&exercise.schedules, source, task, &mut |report| last_report = Some(report)).unwrap();
+            attacks::repair::run(&exercise.attack, source, task, &mut |report| last_report = Some(report)).unwrap();
             let Some(Report::Replayed { violation, .. }) = last_report else { panic!("{last_report:?}") };
             violation.as_ref().map(ToString::to_string)
         };

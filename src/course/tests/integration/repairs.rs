@@ -26,7 +26,7 @@ fn is_runtime_error(failure_summary: &str) -> bool {
 
 /// Returns the stock repairs, without the stages of Raft.
 fn small_repairs() -> impl Iterator<Item = &'static Repair> {
-    COURSE.repairs.iter().filter(|repair| repair.exercise.schedules.raft_stage.is_none())
+    COURSE.repairs.iter().filter(|repair| repair.exercise.attack.raft_stage.is_none())
 }
 
 /// Returns the path and source of each test script for `repair` whose file name starts with `prefix`.
@@ -66,7 +66,7 @@ fn the_planted_bug_and_each_wrong_fix_fail_a_trap_in_a_few_steps() {
 fn random_runs_find_each_planted_bug_without_the_traps() {
     for repair in small_repairs() {
         let mut repair = repair.clone();
-        repair.exercise.schedules.traps.clear();
+        repair.exercise.attack.traps.clear();
         assert!(repair.attack(&repair.exercise.script).count(&Outcome::Broken) > 0, "{}", repair.id);
     }
 }
@@ -78,7 +78,7 @@ fn generated_runs_find_the_subtle_mistakes() {
         let mut repair = repair.clone();
         // A run's position in the attack is its seed, and the traps come first. Removing them would change which runs
         // are generated, so replace each with the fault-free example instead.
-        let schedules = &mut repair.exercise.schedules;
+        let schedules = &mut repair.exercise.attack;
         schedules.traps.fill(schedules.example.clone());
         assert!(!subtle.is_empty(), "{}", repair.id);
         for (name, source) in subtle {
@@ -113,7 +113,7 @@ fn a_failure_is_replayed_before_the_attack_continues() {
         Report::Replayed { .. } => replayed_after.push(run_count),
         _ => {}
     };
-    attacks::repair::run(&exercise.schedules, &exercise.script, &Task::Attack(200), &mut on_report).unwrap();
+    attacks::repair::run(&exercise.attack, &exercise.script, &Task::Attack(200), &mut on_report).unwrap();
     assert_eq!((replayed_after, run_count), (vec![exercise.trap_titles.len()], 200));
 }
 
@@ -219,7 +219,7 @@ fn replaying_a_shrunk_failure_still_demands_answers() {
     let replay = Task::Replay(repair.attack(&source("wrong-commits-on-timeout")).run_code.unwrap());
     let replay_violation = |source: &str| {
         let mut last_report = None;
-        attacks::repair::run(&repair.exercise.schedules, source, &replay, &mut |report| last_report = Some(report))
+        attacks::repair::run(&repair.exercise.attack, source, &replay, &mut |report| last_report = Some(report))
             .unwrap();
         let Some(Report::Replayed { violation, .. }) = last_report else { panic!("{last_report:?}") };
         violation.as_ref().map(ToString::to_string)
@@ -232,9 +232,9 @@ fn replaying_a_shrunk_failure_still_demands_answers() {
 fn a_replay_has_the_error_that_stopped_a_node() {
     let exercise = &COURSE.repairs.iter().find(|repair| repair.id == "count-deposits").unwrap().exercise;
     let script_error = |source: &str| {
-        let replay = Task::Replay(exercise.schedules.traps[0].clone());
+        let replay = Task::Replay(exercise.attack.traps[0].clone());
         let mut last_report = None;
-        attacks::repair::run(&exercise.schedules, source, &replay, &mut |report| last_report = Some(report)).unwrap();
+        attacks::repair::run(&exercise.attack, source, &replay, &mut |report| last_report = Some(report)).unwrap();
         let Some(Report::Replayed { sequence, .. }) = last_report else { panic!("{last_report:?}") };
         sequence.script_error
     };

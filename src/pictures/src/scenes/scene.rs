@@ -10,9 +10,13 @@ use crate::figures::render_run_statistics;
 /// A kind of picture. It is implemented for the view that a protocol fills.
 pub(super) trait Scene {
     /// Draws the marks, places the processes and routes their links.
+    ///
+    /// Every process that isn't hidden needs an area of at least 20 × 20 px, clients too, or the reader can't press it.
+    /// The methods in `scenes::machines` draw a process and give it that area.
     fn draw(&self, canvas: &mut SceneCanvas<'_>);
 
-    /// Renders the figures under the picture, and its description for screen readers.
+    /// Renders the figures under the picture, and its description for screen readers. By default, these are the
+    /// protocol's `summary`.
     fn describe(&self, facts: &LabFacts<'_>) -> Markup {
         render_run_statistics(facts)
     }

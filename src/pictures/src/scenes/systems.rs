@@ -30,6 +30,14 @@ fn find(facts: &LabFacts<'_>) -> Option<Box<dyn Scene>> {
         SceneView::Gossip(view) => Box::new(view),
         SceneView::Topic(view) => Box::new(view),
         SceneView::Commit(view) => Box::new(view),
-        _ => return None,
+        // These are in `requests`.
+        SceneView::Trace(_)
+        | SceneView::Clocks(_)
+        | SceneView::Dependencies(_)
+        | SceneView::Pages(_)
+        | SceneView::CallTree(_)
+        | SceneView::Pool(_)
+        | SceneView::Queueing(_)
+        | SceneView::Curve(_) => return None,
     })
 }

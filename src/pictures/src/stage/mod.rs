@@ -352,11 +352,15 @@ pub fn fits_rows(lab: &Lab) -> bool {
     lab.scenario.protocol.replicated_data() != ReplicatedData::None && lab.scenario.nodes.len() <= REPLICAS_MAX
 }
 
-/// Whether the `strip` part appears under the picture. Rows and traces already show a key's copies.
+/// Whether the `strip` part appears under the picture.
 pub fn has_strip(lab: &Lab, stake: &Stake) -> bool {
     let has_stall_total = stake.outage_label.is_some() && stake.picture != Some(Drawing::Members);
-    let shows_copies = has_rows(lab) || stake.picture == Some(Drawing::Trace);
-    has_stall_total || (stake.holdings.is_some() && !(stake.copies_key().is_some() && shows_copies))
+    has_stall_total || (stake.holdings.is_some() && !(stake.copies_key().is_some() && shows_copies(lab, stake)))
+}
+
+/// Whether the picture itself shows a key's copies, as rows and traces do.
+pub fn shows_copies(lab: &Lab, stake: &Stake) -> bool {
+    stake.picture == Some(Drawing::Trace) || (has_rows(lab) && !stake.has_scene())
 }
 
 /// Whether there are few enough processes for a single line.

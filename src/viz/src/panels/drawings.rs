@@ -6,8 +6,8 @@ use labs::Holdings;
 use maud::{Markup, html};
 use pictures::figures::render_run_statistics;
 use pictures::illustration;
-use pictures::scenes::drawings::{copies, latencies, standstill};
-use pictures::stage::{draw_rows_without_network, has_rows};
+use pictures::scenes::strips::{copies, latencies, standstill};
+use pictures::stage::{draw_rows_without_network, shows_copies};
 
 use crate::lab::state::LabState;
 
@@ -24,7 +24,7 @@ pub fn render_strip_below_picture(state: &LabState) -> Markup {
     let (facts, stake) = (&state.facts(), &state.lesson_text.stake);
     html! {
         @match &stake.holdings {
-            Some(Holdings::Copies(_)) if has_rows(state.lab()) => {},
+            Some(Holdings::Copies(_)) if shows_copies(state.lab(), stake) => {},
             Some(Holdings::Rows) => (draw_rows_without_network(facts)),
             Some(Holdings::Copies(key)) => (copies::render_replica_values(facts, &state.full_snapshot(), key)),
             Some(Holdings::Figures) => (render_run_statistics(facts)),

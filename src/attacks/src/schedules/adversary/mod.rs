@@ -13,7 +13,7 @@ use protocol_scripts::Service;
 use sim::{ProcessId, Span};
 
 use super::AttackedScript;
-use super::playout::{AdversaryStep, Nodes, Playout, contains};
+use super::playout::{AdversaryMove, Nodes, Playout, contains};
 
 /// The hops of a round: two round trips between the nodes, and the reply.
 const HOPS: u8 = 5;
@@ -27,7 +27,7 @@ impl AttackedScript {
             let mut moves = Trial::draw(self, &mut rng);
             // Replicas mostly fail by a wrong answer, which shows without waiting for the end.
             let finishes = !self.is_replicated() || rng.in_range(0, 7) == 0;
-            let failure = |moves: &[AdversaryStep]| {
+            let failure = |moves: &[AdversaryMove]| {
                 let mut playout = Playout::play(self, seed, moves);
                 (playout.is_broken() || finishes && !playout.finish()).then(|| playout.is_broken())
             };
@@ -88,11 +88,11 @@ pub(super) struct Trial<'a> {
     node: ProcessId,
     /// The number of updates so far.
     updates: usize,
-    moves: Vec<AdversaryStep>,
+    moves: Vec<AdversaryMove>,
 }
 
 impl<'a> Trial<'a> {
-    pub(super) fn draw(target: &'a AttackedScript, rng: &'a mut SeededRng) -> Vec<AdversaryStep> {
+    pub(super) fn draw(target: &'a AttackedScript, rng: &'a mut SeededRng) -> Vec<AdversaryMove> {
         let mut odds = |is_allowed: bool, choices: &[u64]| if is_allowed { rng.choose(choices) } else { 0 };
         let (delays, crashes) = (target.faults.delays, target.faults.crashes);
         let odds = Odds {
@@ -110,6 +110,7 @@ impl<'a> Trial<'a> {
         let (restart_hop, stall_hop) = (rng.choose(&[0, 1, 1, 2, 3, 4, 5]), rng.maybe(stall_hop));
         let (node, rounds) = (rng.random_node(target.node_count()), rng.in_range(2, 7));
         let mut trial = Self { target, rng, odds, restart_hop, stall_hop, node, updates: 0, moves: Vec::new() };
+        // Each pattern has a range of per cent. One that doesn't fit the repair leaves its range to the arms below it.
         match trial.rng.in_range(1, 100) {
             ..=45 if delays && target.node_count() > 1 => trial.interrupted_round(),
             46..=70 if target.is_replicated() => trial.unfinished_rounds(),
@@ -166,28 +167,28 @@ impl<'a> Trial<'a> {
 
     /// Lets the messages of a hop arrive, and perhaps one of them twice.
     fn step(&mut self, hop: u8, reached: Nodes) {
-        self.moves.push(AdversaryStep::Step);
+        self.moves.push(AdversaryMove::Hop);
         if self.happens(self.odds.duplicate) {
-            let earlier = AdversaryStep::Redeliver { to: reached, hop: Some(hop), nth: 1 };
-            self.moves.push(if self.rng.in_range(0, 3) == 0 { earlier } else { AdversaryStep::Repeat });
+            let earlier = AdversaryMove::Redeliver { to: reached, hop: Some(hop), nth: 1 };
+            self.moves.push(if self.rng.in_range(0, 3) == 0 { earlier } else { AdversaryMove::Repeat });
         }
     }
 
     fn steps(&mut self, count: u8) {
-        self.moves.extend((0..count).map(|_| AdversaryStep::Step));
+        self.moves.extend((0..count).map(|_| AdversaryMove::Hop));
     }
 
     fn round(&mut self, nth: u64) {
         self.pick_node(self.odds.same_node);
         let (replies, quorum) = (!self.happens(self.odds.lost_reply), self.quorum());
-        self.moves.push(AdversaryStep::Replies(replies));
+        self.moves.push(AdversaryMove::Replies(replies));
         if nth > 1 && self.happens(self.odds.resume) {
             let nth = self.recent();
-            self.moves.push(AdversaryStep::Resume { nth });
+            self.moves.push(AdversaryMove::DeliverStalled { nth });
             return self.steps(HOPS - 1);
         }
         let start = if nth > 0 && self.happens(self.odds.old_message) {
-            AdversaryStep::Redeliver {
+            AdversaryMove::Redeliver {
                 to: quorum,
                 hop: self.rng.maybe(|rng| rng.in_range_as_type(0, 3)),
                 nth: self.rng.in_range_as_type(0, 255),
@@ -196,7 +197,7 @@ impl<'a> Trial<'a> {
             let client = self.pick_client();
             self.ask(client)
         };
-        self.moves.extend([start, AdversaryStep::Connect(quorum)]);
+        self.moves.extend([start, AdversaryMove::Connect(quorum)]);
         self.hops(quorum);
         self.maybe_wait();
     }
@@ -207,11 +208,11 @@ impl<'a> Trial<'a> {
                 self.rng.maybe(|_| 0).unwrap_or_else(|| self.quorum()),
                 self.rng.choose(&[600, 1_100, 2_500, 2_500, 11_000]),
             );
-            self.moves.extend([AdversaryStep::Connect(nodes), AdversaryStep::Wait(Span::from_millis(ms))]);
+            self.moves.extend([AdversaryMove::Connect(nodes), AdversaryMove::Wait(Span::from_millis(ms))]);
         }
     }
 
-    fn ask(&mut self, client: u8) -> AdversaryStep {
+    fn ask(&mut self, client: u8) -> AdversaryMove {
         let service = self.target.service();
         // With few arguments, most calls are in the cache.
         let request = match service {
@@ -223,27 +224,27 @@ impl<'a> Trial<'a> {
             _ if self.happens(70) => service.update(client, client.into()),
             _ => service.query(self.rng.random_bool().into()),
         };
-        AdversaryStep::Ask { client, request, node: self.node }
+        AdversaryMove::Ask { client, request, node: self.node }
     }
 
     fn hops(&mut self, mut quorum: Nodes) {
         let stalls_at = self.happens(self.odds.stall).then(|| self.stall_hop.unwrap_or_else(|| stall_hop(self.rng)));
         if self.happens(self.odds.duplicate / 2) {
-            self.moves.push(AdversaryStep::Repeat);
+            self.moves.push(AdversaryMove::Repeat);
         }
         self.restart_after(0, quorum);
         for hop in 1..=HOPS {
             if hop == 3 && self.happens(self.odds.reconnect) {
                 quorum = self.quorum();
-                self.moves.push(AdversaryStep::Connect(quorum));
+                self.moves.push(AdversaryMove::Connect(quorum));
             }
             if stalls_at == Some(hop) {
-                self.moves.extend([AdversaryStep::Connect(0), AdversaryStep::Step]);
+                self.moves.extend([AdversaryMove::Connect(0), AdversaryMove::Hop]);
                 if hop.is_multiple_of(2) || !self.happens(self.odds.stale_answer) {
                     return self.restart_after(self.restart_hop.max(hop), quorum);
                 }
-                let answer = AdversaryStep::Redeliver { to: 1 << self.node.0, hop: Some(hop + 1), nth: self.recent() };
-                self.moves.extend([answer, AdversaryStep::Connect(quorum)]);
+                let answer = AdversaryMove::Redeliver { to: 1 << self.node.0, hop: Some(hop + 1), nth: self.recent() };
+                self.moves.extend([answer, AdversaryMove::Connect(quorum)]);
                 continue;
             }
             self.step(hop, quorum);
@@ -265,7 +266,7 @@ impl<'a> Trial<'a> {
 
     fn restart(&mut self, nodes: Nodes, at_once: bool) {
         let nodes = (0..self.target.node_count()).map(ProcessId).filter(|node| contains(nodes, *node));
-        self.moves.extend(nodes.map(|node| AdversaryStep::Restart { node, at_once }));
+        self.moves.extend(nodes.map(|node| AdversaryMove::Restart { node, at_once }));
     }
 
     /// Asks the nodes that the last round's node may have left behind.
@@ -274,10 +275,10 @@ impl<'a> Trial<'a> {
             return;
         }
         let (node, client) = (self.other_node(), self.target.protocol.cluster.client_count - 1);
-        let ask = AdversaryStep::Ask { client, request: self.target.service().query(client.into()), node };
+        let ask = AdversaryMove::Ask { client, request: self.target.service().query(client.into()), node };
         self.moves.extend([
-            AdversaryStep::Replies(true),
-            AdversaryStep::Connect(self.all_nodes() & !(1 << self.node.0)),
+            AdversaryMove::Replies(true),
+            AdversaryMove::Connect(self.all_nodes() & !(1 << self.node.0)),
             ask,
         ]);
         self.steps(HOPS);

@@ -16,7 +16,7 @@ use operators::Mutant;
 /// Returns the mutants of all solutions. Each name starts with the repair's id.
 fn all_mutants() -> impl Iterator<Item = (&'static Repair, Mutant)> {
     // The last stage of Raft includes the others.
-    let is_whole = |repair: &&Repair| repair.exercise.schedules.raft_stage.is_none_or(|stage| stage == Stage::Serve);
+    let is_whole = |repair: &&Repair| repair.exercise.attack.raft_stage.is_none_or(|stage| stage == Stage::Serve);
     COURSE.repairs.iter().filter(is_whole).flat_map(|repair| {
         let mutants = operators::mutants(&repair.exercise.solution).into_iter();
         mutants.map(move |mutant| (repair, Mutant { name: format!("{}, {}", repair.id, mutant.name), ..mutant }))

@@ -55,10 +55,10 @@ pub(crate) fn summary(course: &Course) -> Markup {
                 }
             }
             @if has_symptoms { span { "Chasing a bug? " a href="#symptoms" { "Start from a symptom" } "." } }
-            @if course.repairs.iter().any(|repair| repair.exercise.schedules.raft_stage.is_none()) {
+            @if course.repairs.iter().any(|repair| repair.exercise.attack.raft_stage.is_none()) {
                 span {
                     "Prefer code? " a href="#repairs" { "Repair a broken protocol" }
-                    @if course.repairs.iter().any(|repair| repair.exercise.schedules.raft_stage.is_some()) {
+                    @if course.repairs.iter().any(|repair| repair.exercise.attack.raft_stage.is_some()) {
                         ", or " a href="#own-raft" { "write Raft" }
                     }
                     "."

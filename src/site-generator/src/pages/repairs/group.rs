@@ -14,7 +14,7 @@ pub(super) enum Group {
 
 impl Group {
     pub(super) const fn of(repair: &Repair) -> Self {
-        if repair.exercise.schedules.raft_stage.is_some() { Self::Raft } else { Self::Repairs }
+        if repair.exercise.attack.raft_stage.is_some() { Self::Raft } else { Self::Repairs }
     }
 
     pub(super) const fn name(self) -> &'static str {
@@ -31,7 +31,7 @@ impl Group {
     /// Returns the course's repairs in this group. A stage keeps its number, even if the course leaves others out.
     pub(super) fn numbered<'a>(self, context: &Context<'a>) -> Vec<(usize, &'a Repair)> {
         let members = context.course.repairs.iter().filter(|repair| Self::of(repair) == self);
-        let number = |nth, repair: &Repair| repair.exercise.schedules.raft_stage.map_or(nth, |it| it.number().into());
+        let number = |nth, repair: &Repair| repair.exercise.attack.raft_stage.map_or(nth, |it| it.number().into());
         (1..).zip(members).map(|(nth, repair)| (number(nth, repair), repair)).collect()
     }
 

@@ -88,7 +88,7 @@ fn list(context: &Context, group: Group) -> Markup {
 }
 
 pub(super) fn render(context: &Context, repair: &Repair) -> String {
-    if let Some(stage) = repair.exercise.schedules.raft_stage {
+    if let Some(stage) = repair.exercise.attack.raft_stage {
         return stage::render(context, repair, stage);
     }
     let page_meta = PageMeta {

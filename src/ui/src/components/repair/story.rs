@@ -88,7 +88,7 @@ pub(super) fn Story(
 
 #[component]
 fn Evidence(bench: Workbench) -> impl IntoView {
-    let (progress, faults) = (bench.progress.get_untracked(), bench.exercise.get_value().schedules.faults);
+    let (progress, faults) = (bench.progress.get_untracked(), bench.exercise.get_value().attack.faults);
     let tried =
         faults.iter().map(|group| format!("{} {}", with_commas(progress.fault_count(*group) as u64), group.label()));
     let untried = [FaultGroup::Crashes, FaultGroup::Cuts, FaultGroup::Messages, FaultGroup::Disks];

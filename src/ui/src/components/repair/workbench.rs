@@ -201,7 +201,7 @@ impl Workbench {
 
     /// Plays the run that is shown with the script as it is now. One that only showed an error gives way to the example.
     pub(super) fn replay_with_current_script(self) {
-        let example = || (Task::Replay(self.exercise.read_value().schedules.example.clone()), Origin::Example);
+        let example = || (Task::Replay(self.exercise.read_value().attack.example.clone()), Origin::Example);
         let (task, origin) = self.repeated_run.get_value().map_or_else(example, |task| (task, Origin::SameFaults));
         self.stop_worker();
         self.start_worker_task(task, origin);
@@ -224,7 +224,7 @@ impl Workbench {
 
     fn start_worker_task(self, task: Task, origin: Origin) {
         let source = self.source.get_untracked();
-        let job = encode_message(&(&self.exercise.read_value().schedules, &source, &task));
+        let job = encode_message(&(&self.exercise.read_value().attack, &source, &task));
         self.job.set_value(Some((source, task, origin)));
         self.progress.write().failure = None;
         // A worker that can't be started reports at once, and a report may start another job.

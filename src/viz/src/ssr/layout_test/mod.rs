@@ -113,7 +113,7 @@ fn every_lab_is_legible_at_every_size() {
         is_selected("LAYOUT_LABS", &names)
     };
     let labs: Vec<&LabBlock> = course_labs().filter(is_wanted).collect();
-    assert!(!labs.is_empty());
+    assert!(!labs.is_empty(), "`LAYOUT_LABS` names no lab of `content/`");
     ILLUSTRATE.set(Some(draw_scene));
     let faults: Vec<String> = labs.into_iter().flat_map(check).collect();
     assert!(faults.is_empty(), "{} faults:\n{}", faults.len(), faults.join("\n"));

@@ -85,7 +85,7 @@ impl Cluster {
             return self.seek(Time::ZERO, true);
         }
         // The script in the editor may not compile, but the lab's own does.
-        let example = decode_run(&self.bench.exercise.read_value().schedules.example);
+        let example = decode_run(&self.bench.exercise.read_value().attack.example);
         if let (Ok((mut scenario, _)), Some(source)) = (example, self.source.get_untracked()) {
             scenario.protocol.set_script_source(&source);
             self.mount(scenario, true);

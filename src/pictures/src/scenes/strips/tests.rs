@@ -88,3 +88,11 @@ fn response_times_keep_their_scale_when_a_setting_makes_them_shorter() {
     let drawn = latencies::render_latency_bars(&state.facts()).0;
     assert!(drawn.contains(&format!("<rect width=\"{}\"", Percent(40.0 / 280.0).render().0)), "{drawn}");
 }
+
+#[test]
+fn copies_get_a_strip_once_a_scene_has_replaced_the_rows() {
+    let lab = crate::fixture::two_leaders_lab(labs::Size::Small);
+    let stake = |picture| Stake { picture, holdings: Some(labs::Holdings::Copies("x".into())), ..Stake::default() };
+    let has_strip = [None, Some(labs::Drawing::Members)].map(|picture| crate::stage::has_strip(&lab, &stake(picture)));
+    assert_eq!(has_strip, [false, true]);
+}
