@@ -60,7 +60,7 @@ impl AttackedLab {
     }
 
     /// Returns the options for the lab's *Attack it* button.
-    pub fn default_plan(&self) -> AttackOptions {
+    pub fn default_options(&self) -> AttackOptions {
         match &self.declared_promise {
             Some(declared) => AttackOptions { faults: declared.faults.clone(), ..AttackOptions::default() },
             None => AttackOptions::default(),

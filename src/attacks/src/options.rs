@@ -137,7 +137,7 @@ impl AttackOptions {
 /// An attack started by a button in a lesson's text. It ignores the reader's changes to the lab.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Preset {
-    pub plan: AttackOptions,
+    pub options: AttackOptions,
     /// Settings to apply before the attack, as keys and values.
     pub settings: Vec<(String, String)>,
 }

@@ -5,6 +5,7 @@
 //!
 //! This crate is part of the page's WASM, so it parses neither Markdown nor TOML. The `course` crate does that.
 
+pub mod agenda;
 mod encoding;
 pub mod file_reader_report;
 pub mod history_exercise;

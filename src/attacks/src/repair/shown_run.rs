@@ -149,7 +149,11 @@ mod tests {
             source: "first();\nsecond();".to_owned(),
             origin,
             task: Task::Regenerate(1),
-            sequence: Sequence { steps: vec![step(&[]), step(&[1, 2]), step(&[])], ..Sequence::default() },
+            sequence: Sequence {
+                names: vec!["A".to_owned()],
+                steps: vec![step(&[]), step(&[1, 2]), step(&[])],
+                ..Sequence::default()
+            },
             violation: broken
                 .map(|name| Violation { property: Some(name.to_owned()), description: "no answer".to_owned() }),
         }

@@ -17,7 +17,7 @@ pub(super) fn check_outcome(claim: &AttackClaim, expected: ExpectedOutcome) -> R
         (Some((number, Outcome::Broken)), ExpectedOutcome::BreaksWithin(run_count)) if number <= run_count => {
             return Ok(());
         }
-        (None, _) => format!("it survives {} runs", claim.preset.plan.run_count),
+        (None, _) => format!("it survives {} runs", claim.preset.options.run_count),
         (Some((number, Outcome::Undecided(reason))), _) => format!("run {number} is undecided: {reason}"),
         (Some((number, _)), _) => format!("run {number} breaks it"),
     };
@@ -27,7 +27,7 @@ pub(super) fn check_outcome(claim: &AttackClaim, expected: ExpectedOutcome) -> R
 /// Returns the number and outcome of the first run that is broken or undecided.
 fn find_first_failure(claim: &AttackClaim) -> Result<Option<(u32, Outcome)>, String> {
     let mut first_failure = None;
-    attacks::run(&claim.target, &claim.preset.plan, &mut |report| {
+    attacks::run(&claim.target, &claim.preset.options, &mut |report| {
         if let Report::Run(run) = report
             && run.outcome != Outcome::Survived
         {

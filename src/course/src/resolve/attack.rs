@@ -19,13 +19,13 @@ pub(super) fn resolve(options: Snippet<'_>, block: &LabBlock) -> Option<AttackCl
         scenario: lab.scenario.clone(),
         declared_promise: DeclaredPromise::decode(&block.lesson_text.attack),
     };
-    let mut preset = Preset { plan: target.default_plan(), settings: Vec::new() };
+    let mut preset = Preset { options: target.default_options(), settings: Vec::new() };
     let mut expected = None;
     for option in parse_options(options)? {
         match option {
-            AttackOption::Runs(count) => preset.plan.run_count = count,
-            AttackOption::Faults(groups) => preset.plan.faults = groups,
-            AttackOption::CheckClients => preset.plan.checks_linearizability = true,
+            AttackOption::Runs(count) => preset.options.run_count = count,
+            AttackOption::Faults(groups) => preset.options.faults = groups,
+            AttackOption::CheckClients => preset.options.checks_linearizability = true,
             AttackOption::Set { key, value } => {
                 settings::apply(&mut target.scenario, key, value, location)?;
                 preset.settings.push((key.to_owned(), value.to_owned()));

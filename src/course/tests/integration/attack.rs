@@ -11,26 +11,26 @@ fn lab_target(lab: &str) -> AttackedLab {
     AttackedLab { scenario: block.lab.scenario.clone(), declared_promise: None }
 }
 
-fn run_attack(target: &AttackedLab, plan: &AttackOptions) -> Vec<Report> {
+fn run_attack(target: &AttackedLab, options: &AttackOptions) -> Vec<Report> {
     let mut reports = Vec::new();
-    attacks::run(target, plan, &mut |report| reports.push(report)).expect("the scenario is valid");
+    attacks::run(target, options, &mut |report| reports.push(report)).expect("the scenario is valid");
     reports
 }
 
 #[test]
 fn an_attack_finds_the_same_seed_as_a_hunt_and_its_counterexample_replays() {
     let target = lab_target("second-bug");
-    let plan = AttackOptions { run_count: 2_000, ..AttackOptions::default() };
-    let Some(Report::Shrunk(counterexample)) = run_attack(&target, &plan).pop() else {
+    let options = AttackOptions { run_count: 2_000, ..AttackOptions::default() };
+    let Some(Report::Shrunk(counterexample)) = run_attack(&target, &options).pop() else {
         panic!("the attack found nothing")
     };
-    let options = HuntOptions { seeds: 1..2_001, until: target.scenario.until, jobs: 2, ..HuntOptions::default() };
-    let hunt::HuntOutcome::Found(hunted) = hunt::hunt(&target.scenario, &options, |_| {}).unwrap() else {
+    let hunt_options = HuntOptions { seeds: 1..2_001, until: target.scenario.until, jobs: 2, ..HuntOptions::default() };
+    let hunt::HuntOutcome::Found(hunted) = hunt::hunt(&target.scenario, &hunt_options, |_| {}).unwrap() else {
         panic!("the hunt found nothing")
     };
     assert_eq!(
         (hunted.seed, &hunted.original),
-        (counterexample.run_number.into(), &target.generate_run(&plan, counterexample.run_number))
+        (counterexample.run_number.into(), &target.generate_run(&options, counterexample.run_number))
     );
 
     let (shrunk, at) = labs::decode_run(&counterexample.code).unwrap();
@@ -44,8 +44,8 @@ fn an_attack_finds_the_same_seed_as_a_hunt_and_its_counterexample_replays() {
 
 #[test]
 fn the_hard_bug_shows_in_the_run_that_its_lesson_names() {
-    let plan = AttackOptions { first_seed: 8_071, run_count: 1, ..AttackOptions::default() };
-    let Some(Report::Shrunk(counterexample)) = run_attack(&lab_target("hard-bug"), &plan).pop() else {
+    let options = AttackOptions { first_seed: 8_071, run_count: 1, ..AttackOptions::default() };
+    let Some(Report::Shrunk(counterexample)) = run_attack(&lab_target("hard-bug"), &options).pop() else {
         panic!("the attack found nothing; measure the lesson's failure rates again")
     };
     assert_eq!(counterexample.promise, "Leader completeness");
@@ -78,9 +78,9 @@ fn a_history_that_cannot_be_checked_is_undecided() {
         clients = [{ name = 'c1', write_every = '50ms', does = ['take'] }]
         until = '9s'";
     let (lab, _) = course::lab_file::parse("a.toml", text).unwrap();
-    let plan =
+    let options =
         AttackOptions { run_count: 1, faults: Vec::new(), checks_linearizability: true, ..AttackOptions::default() };
-    let first = run_attack(&AttackedLab { scenario: lab.scenario, declared_promise: None }, &plan).swap_remove(0);
+    let first = run_attack(&AttackedLab { scenario: lab.scenario, declared_promise: None }, &options).swap_remove(0);
     assert!(matches!(&first, Report::Run(run) if matches!(run.outcome, Outcome::Undecided(_))), "{first:?}");
 }
 

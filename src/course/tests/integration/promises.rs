@@ -52,7 +52,7 @@ fn expectations() -> Vec<Expectation> {
 /// description.
 fn first_failure(target: &AttackedLab, run_count: u64) -> Option<(&'static str, String)> {
     target.validate().expect("the promise applies");
-    let options = target.hunt_options(&target.default_plan());
+    let options = target.hunt_options(&target.default_options());
     (0..=run_count).find_map(|seed| {
         let run = if seed == 0 { target.original_run() } else { with_random_faults(&target.scenario, seed, &options) };
         let verdict = options.checker.check(&run).expect("the scenario is valid");
@@ -125,7 +125,7 @@ fn find_counterexample_within(run_count: u32, target: &AttackedLab) -> Option<Co
         Report::Run(run) => assert!(!matches!(run.outcome, Outcome::Undecided(_)), "{run:?}"),
         _ => {}
     };
-    attacks::run(target, &AttackOptions { run_count, ..target.default_plan() }, &mut on_report)
+    attacks::run(target, &AttackOptions { run_count, ..target.default_options() }, &mut on_report)
         .expect("the scenario is valid");
     found
 }
@@ -179,7 +179,7 @@ fn an_attack_sends_only_the_requests_of_the_story() {
         let story_requests =
             target.scenario.script.iter().map(|scheduled| &scheduled.action).chain(&declared.promise.requests);
         let story_requests: Vec<_> = story_requests.filter_map(client_and_key).collect();
-        let options = target.hunt_options(&target.default_plan());
+        let options = target.hunt_options(&target.default_options());
         for scheduled in (1..20).flat_map(|seed| with_random_faults(&target.scenario, seed, &options).script) {
             assert!(
                 client_and_key(&scheduled.action).is_none_or(|request| story_requests.contains(&request)),

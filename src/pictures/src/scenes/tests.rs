@@ -525,7 +525,7 @@ fn a_voter_that_never_starts_raises_the_majority_and_stops_writes() {
     assert!(words(&state, 2_400).contains("|C crashes|A|B|C|go on|2 up, needs 2|"), "{}", words(&state, 2_400));
     assert!(!words(&state, 2_400).contains("|stop"));
     let text = words(&state, 9_000);
-    let stuck = "|add D|never started|A|B|C|D|stop for 4.0 s|2 up, needs 3|remove D|refused: that needs a majority too|C is up|A|B|C|D|back after 0.4 s|";
+    let stuck = "|add D|wrong address|A|B|C|D|stop for 4.0 s|2 up, needs 3|remove D|refused: that needs a majority too|C is up|A|B|C|D|back after 0.4 s|";
     assert!(text.contains(stuck), "{text}");
 }
 

@@ -54,7 +54,9 @@ fn speaker_notes_and_recall_questions_are_readable_without_javascript() {
 #[test]
 fn each_stop_of_a_route_links_to_the_next_and_the_last_sums_up() {
     let first = page("part/one/index.html");
-    let (section, rest) = first.split_once("<h2 id=\"incident\">").unwrap();
+    let (bar, text) = first.split_once("<main").unwrap();
+    assert!(bar.contains("Stop 1 of 2"));
+    let (section, rest) = text.split_once("<h2 id=\"incident\">").unwrap();
     let short = "href=\"../../part/two/?route=short#incident\"";
     let long = "href=\"../../part/two/?route=long\"";
     assert!(section.contains(short) && !section.contains(long), "{section}");

@@ -97,9 +97,9 @@ fn links_between_lessons_stay_within_the_whole_course_page() {
     ] {
         assert!(html.contains(expected), "{expected} is missing");
     }
-    let skip_button = "value=\"skip\"";
-    assert!(page("part/one/index.html").contains(skip_button));
-    assert!(!html.contains(skip_button), "a prediction's buttons are omitted");
+    let again_button = "value=\"again\"";
+    assert!(page("part/one/index.html").contains(again_button));
+    assert!(!html.contains(again_button), "a prediction's buttons are omitted");
 }
 
 #[test]

@@ -4,20 +4,10 @@ use pictures::snapshot::Selection;
 use reactive_graph::prelude::*;
 use sim::{Span, Time};
 
-use super::state::LabState;
+use super::state::{Glide, LabState};
 
 /// The real time that a lab takes to get there, in ms. Going there gradually also spreads the work over frames.
 const GLIDE_MS: f64 = 700.0;
-
-/// A lab's way to a moment of the text.
-#[derive(Clone, Copy)]
-pub(super) struct Glide {
-    from: Time,
-    to: Time,
-    began_ms: f64,
-    /// The moment that it has brought the lab to.
-    reached: Time,
-}
 
 impl LabState {
     /// Whether the lab shows the lesson's run, paused where the text has left it, with nothing selected or open.

@@ -14,7 +14,7 @@ pub(crate) mod hooks;
 pub(crate) mod invitation;
 pub mod jumps;
 pub(crate) mod minimize;
-pub(crate) mod questions;
+mod questions;
 mod reconnect;
 pub(crate) mod scenario;
 pub mod sheet;

@@ -3,7 +3,7 @@
 use sim::Time;
 use web_sys::HtmlElement;
 
-use crate::lab::questions::Question;
+use crate::lab::state::Question;
 
 struct QuestionForm {
     answer_time: Time,

@@ -84,3 +84,13 @@ pub fn intro_end(scenario: &Scenario, now: Time, slowdown: u32) -> Time {
     }
     answered.unwrap_or(end)
 }
+
+/// Returns the chunks of the scenes that a protocol's runs can have beside the map, each after a space.
+pub fn scene_chunks(protocol: &str) -> &'static str {
+    match protocol {
+        "load" => " scenes request_scenes",
+        "app" | "clocks" => " request_scenes",
+        "fleet" | "merge" | "coordination" | "programs" | "commit" | "gossip" | "consumers" => " scenes",
+        _ => "",
+    }
+}

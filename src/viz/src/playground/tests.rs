@@ -304,3 +304,14 @@ fn the_intro_stops_at_a_response_if_there_is_one() {
     scenario.clients.iter_mut().for_each(|client| client.op_interval = None);
     assert_eq!(super::presentation::intro_end(&scenario, Time::ZERO, 4), Time(1_200_000));
 }
+
+#[test]
+fn the_scene_of_any_lab_is_in_a_chunk_that_the_playground_fetches_for_its_protocol() {
+    for block in fixture::course_labs() {
+        let stake = super::presentation::drawings_for(&block.lab, &block.lab.start()).stake;
+        let Some(kind) = stake.scene_anywhere() else { continue };
+        let needed = if kind.follows_requests() { " request_scenes" } else { " scenes" };
+        let fetched = super::presentation::scene_chunks(block.lab.scenario.protocol.name());
+        assert!(fetched.contains(needed), "{}: {kind:?}", block.lab.id);
+    }
+}

@@ -45,7 +45,7 @@ fn run_attack(options: &Options) -> Result<(), CliError> {
         AttackedLab { scenario: lab.scenario.clone(), declared_promise: DeclaredPromise::decode(&lesson_text.attack) };
     target.validate().map_err(|error| CliError::in_lab(&lab, &error))?;
 
-    let attack_settings = target.hunt_options(&target.default_plan());
+    let attack_settings = target.hunt_options(&target.default_options());
     let mut settings = options.to_settings();
     settings.until = attack_settings.until;
     settings.checker.lab = attack_settings.checker.lab;

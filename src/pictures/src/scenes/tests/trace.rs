@@ -207,7 +207,7 @@ fn a_screen_reader_gets_the_story() {
     let state = lab("twice", &[]);
     state.seek(ms(310));
     let shown = render_scene_statistics(&state.facts()).0;
-    assert!(shown.contains("response from S to c1: lost.") && shown.contains("stored again."), "{shown}");
+    assert!(shown.contains("response from S to Ana: lost.") && shown.contains("charged again."), "{shown}");
 }
 
 #[test]

@@ -24,7 +24,6 @@ use viz::dom::sight;
 use viz::figure::command::DetailsCommand;
 use viz::figure::handle::LabHandle;
 use viz::lab::sheet::{Sheet, Tab};
-use viz::lab::state::LabState;
 use viz::lab::{branches, jumps};
 use viz::live::chunks::{self, DetailsChunk};
 use viz::live::sheet_playheads;
@@ -96,24 +95,11 @@ lazy_sheets! {
     }
 }
 
-/// Returns whether a lab has a sheet. It is asked once, so it must not depend on the moment.
-fn has_sheet(state: &LabState, sheet: Sheet) -> bool {
-    let (view, has_metrics) = (&state.snapshot.get().view, state.with_run(|run| run.metrics().is_some()));
-    match sheet {
-        Sheet::Charts => has_metrics,
-        Sheet::Requests => !view.clients.is_empty() && !has_metrics,
-        Sheet::Invariants => !view.invariants.is_empty(),
-        Sheet::Attack => state.lesson_text.attack.is_offered(view),
-        Sheet::Logs => view.nodes.iter().any(|node| node.keeps_log),
-        _ => true,
-    }
-}
-
 #[component]
 fn DetailsPanel() -> impl IntoView {
     let lab = use_lab();
     let mut sheets = Sheet::VARIANTS.to_vec();
-    sheets.retain(|sheet| lab.with_untracked(|state| has_sheet(state, *sheet)));
+    sheets.retain(|sheet| lab.with_untracked(|state| state.offers_sheet(*sheet)));
     let is_listed =
         |tab: &&Tab| ![Tab::Share, Tab::Attack].contains(tab) && sheets.iter().any(|sheet| sheet.tab() == **tab);
     let tabs = Tab::VARIANTS

@@ -8,6 +8,7 @@ use pictures::number::whole_ms;
 use registry::ProtocolConfig;
 use viz::dom::page::decode_base64url;
 use viz::playground::places::Places;
+use viz::playground::presentation::scene_chunks;
 use wasm_bindgen::{JsCast, JsValue};
 use wasm_bindgen_futures::JsFuture;
 
@@ -17,16 +18,6 @@ use crate::components::widgets::is_embedded;
 
 /// Safari allows a page a hundred changes of its address in ten seconds.
 const ADDRESS_DEBOUNCE: Duration = Duration::from_millis(150);
-
-/// Returns the chunks of the scenes that a protocol's runs can have beside the map, each after a space.
-fn scene_chunks(protocol: &str) -> &'static str {
-    match protocol {
-        "load" => " scenes request_scenes",
-        "app" | "clocks" => " request_scenes",
-        "fleet" | "merge" | "coordination" | "programs" | "commit" | "gossip" | "consumers" => " scenes",
-        _ => "",
-    }
-}
 
 impl SavedRun {
     pub(super) fn from_page_url() -> Option<Self> {

@@ -37,6 +37,7 @@ pub(super) fn DeskPanel(presenter: Presenter, workshops: Option<String>) -> impl
     let tracks = presenter
         .notes
         .read_value()
+        .agenda
         .tracks
         .iter()
         .map(|track| view! { <option value=track.id.clone()>{track.title.clone()}</option> })
@@ -88,7 +89,8 @@ fn NextSection(presenter: Presenter) -> impl IntoView {
             .iter()
             .filter(|section| is_here(&section.lesson))
             .find_map(|section| Some(text_of(&section.element, ".show > span")?.replacen("Lab ", "", 1)));
-        let slot = lesson.as_ref().and_then(|lesson| notes.timetable_slot(&presenter.chosen_track_id(), &lesson.id()));
+        let slot =
+            lesson.as_ref().and_then(|lesson| notes.agenda.timetable_slot(&presenter.chosen_track_id(), &lesson.id()));
         let next_lesson = upcoming.first().and_then(|next| text_of(&next.lesson, "h2 a"));
         let title = match (upcoming.first(), slot) {
             (Some(next), _) if is_here(&next.lesson) => text_of(&next.element, "h3"),

@@ -77,7 +77,7 @@ impl Presenter {
 
     /// Returns the id of the chosen track. A course's only track is chosen from the start.
     fn chosen_track_id(self) -> String {
-        match (&*self.room.read().desk.track, &self.notes.read_value().tracks[..]) {
+        match (&*self.room.read().desk.track, &self.notes.read_value().agenda.tracks[..]) {
             ("", [only]) => only.id.clone(),
             ("", _) => NO_TRACK.to_owned(),
             (chosen, _) => chosen.to_owned(),
@@ -125,7 +125,8 @@ fn order_lessons(page: &Element, notes: &Notes, track: &str) {
     for lesson in notes.lessons_in_track_order(track) {
         let _ = page.append_child(&lesson);
         let Some(link) = find(page, &format!(".talks-list a[href=\"#{}\"]", lesson.id())) else { continue };
-        let is_off_track = notes.track(track).is_some() && notes.timetable_slot(track, &lesson.id()).is_none();
+        let is_off_track =
+            notes.agenda.track(track).is_some() && notes.agenda.timetable_slot(track, &lesson.id()).is_none();
         let _ = link.class_list().toggle_with_force("is-off-track", is_off_track);
         let _ = link.parent_node().map(|list| list.append_child(&link));
     }
@@ -143,11 +144,11 @@ fn update_notes_elements(presenter: Presenter) {
         room.current_question().and_then(|question| find_in_page(&format!(".poll[data-ask=\"{}\"]", question.id)));
     document().body().map(|body| body.class_list().toggle_with_force("is-talking", current.is_some()));
     for lesson in &notes.lessons {
-        let (slot, is_current) = (notes.timetable_slot(&track, &lesson.id()), current.as_ref() == Some(lesson));
+        let (slot, is_current) = (notes.agenda.timetable_slot(&track, &lesson.id()), current.as_ref() == Some(lesson));
         set_boolean_attribute(
             lesson,
             "hidden",
-            if current.is_some() { !is_current } else { notes.track(&track).is_some() && slot.is_none() },
+            if current.is_some() { !is_current } else { notes.agenda.track(&track).is_some() && slot.is_none() },
         );
         let length = slot.map_or_else(
             || format!("{} min", duration_minutes(lesson)),
@@ -183,7 +184,7 @@ fn update_notes_elements(presenter: Presenter) {
         } else {
             element.remove_attribute("aria-current")
         };
-        let _ = element.class_list().toggle_with_force("is-skipped", notes.is_skipped(&track, section));
+        let _ = element.class_list().toggle_with_force("is-skipped", notes.agenda.is_skipped(&track, nth));
         let _ = element
             .class_list()
             .toggle_with_force("is-asking", asked.as_ref().is_some_and(|poll| element.contains(Some(poll))));

@@ -21,13 +21,13 @@ impl Presenter {
         let (notes, room, Some(position)) = (self.notes.read_value(), self.room.read(), self.position.get()) else {
             return Vec::new();
         };
-        let is_first = notes.section_position(&room.screen.lesson, "") == Some(position)
+        let is_first = notes.agenda.section_position(&room.screen.lesson, "") == Some(position)
             && notes.sections[position].anchor != "text";
         let is_at_title = room.has_screen && room.screen.section == "text" && is_first;
         is_at_title
             .then_some(position)
             .into_iter()
-            .chain(notes.section_positions_beyond(&self.chosen_track_id(), position, true))
+            .chain(notes.agenda.section_positions_beyond(&self.chosen_track_id(), position, true))
             .collect()
     }
 
@@ -45,7 +45,12 @@ impl Presenter {
 
     pub(super) fn go_back(self) {
         let previous = self.position.get().and_then(|from| {
-            self.notes.read_value().section_positions_beyond(&self.chosen_track_id(), from, false).first().copied()
+            self.notes
+                .read_value()
+                .agenda
+                .section_positions_beyond(&self.chosen_track_id(), from, false)
+                .first()
+                .copied()
         });
         if let Some(previous) = previous {
             self.take_room_to_section(previous, &self.section_address(previous));
@@ -143,9 +148,9 @@ impl Presenter {
     /// The address can name a track or a lesson.
     fn follow_url_hash(self) {
         let (notes, name) = (self.notes.read_value(), location_hash().unwrap_or_default());
-        if notes.track(&name).is_some() {
+        if notes.agenda.track(&name).is_some() {
             set_timeout(move || self.update_desk(|desk| desk.track = name), SYNC_DELAY);
-        } else if let Some(position) = notes.section_position(&name, "") {
+        } else if let Some(position) = notes.agenda.section_position(&name, "") {
             self.show_notes(Some(position));
         }
     }
@@ -157,7 +162,7 @@ pub(super) fn install_navigation(presenter: Presenter) {
     });
     Effect::new(move |last: Option<()>| {
         let (lesson, section, _) = projected.get();
-        if let Some(position) = presenter.notes.read_value().section_position(&lesson, &section) {
+        if let Some(position) = presenter.notes.read_value().agenda.section_position(&lesson, &section) {
             presenter.show_notes(Some(position));
         }
         last.unwrap_or_else(|| presenter.follow_url_hash());

@@ -46,13 +46,13 @@ pub(super) fn Timer(presenter: Presenter) -> impl IntoView {
     let plan = Memo::new(move |_| {
         let (notes, track, position) =
             (presenter.notes.read_value(), presenter.chosen_track_id(), presenter.position.get()?);
-        let (section, (from, to)) = (&notes.sections[position], notes.planned_minute_range(&track, position));
-        let text = match notes.timetable_slot(&track, &section.lesson_id) {
-            None if notes.track(&track).is_some() => {
+        let (section, (from, to)) = (&notes.sections[position], notes.agenda.planned_minute_range(&track, position));
+        let text = match notes.agenda.timetable_slot(&track, &section.lesson_id) {
+            None if notes.agenda.track(&track).is_some() => {
                 return Some(("This lesson is not on your track.".to_owned(), None));
             }
             None => format!("{to} of {} min planned by the end of this section", duration_minutes(&section.lesson)),
-            Some(_) if notes.is_skipped(&track, section) => "Your track skips this section.".to_owned(),
+            Some(_) if notes.agenda.is_skipped(&track, position) => "Your track skips this section.".to_owned(),
             Some(_) if from == to => "This section has no time of its own in the plan.".to_owned(),
             Some(_) => {
                 format!(

@@ -10,7 +10,6 @@ use sim::{EventId, ProcessId, Time};
 
 use super::CutDirection;
 use crate::lab::attempt::ChallengeAttempt;
-use crate::lab::following::Glide;
 use crate::lab::minimize::SolutionMinimizer;
 use crate::lab::sheet::Sheet;
 
@@ -31,6 +30,16 @@ pub struct Playback {
     pub(crate) is_playback_update: Cell<bool>,
     /// Set while the lab follows the text.
     pub(in crate::lab) glide: Cell<Option<Glide>>,
+}
+
+/// A lab's way to a moment of the text.
+#[derive(Clone, Copy)]
+pub(in crate::lab) struct Glide {
+    pub(in crate::lab) from: Time,
+    pub(in crate::lab) to: Time,
+    pub(in crate::lab) began_ms: f64,
+    /// The moment that it has brought the lab to.
+    pub(in crate::lab) reached: Time,
 }
 
 /// What the reader is looking at.

@@ -1,6 +1,7 @@
 //! The state of one lab: its run, cursor, selection and active tool. Everything drawn is derived from it.
 
 mod groups;
+mod question;
 
 use core::cell::{Cell, RefCell};
 use std::sync::Arc;
@@ -17,9 +18,11 @@ use reactive_graph::signal::{ArcRwSignal, ArcTrigger};
 use registry::Run;
 use sim::{EventId, ProcessId, Time};
 
+pub(super) use self::groups::Glide;
 use self::groups::{ChallengeState, CutTools, Details, Feedback, Focus, Playback, Sizes};
+pub(crate) use self::question::Question;
+use self::question::Questions;
 use super::comparison::Comparison;
-use super::questions::Questions;
 use super::scenario::CurrentScenario;
 use super::sheet::{Sheet, snapshot_request};
 
@@ -240,6 +243,20 @@ impl LabState {
             known.filter(still_holds).unwrap_or_else(|| ChartCache { windows, branch, charts: run.charts() })
         });
         work(&last.insert(charts).charts)
+    }
+
+    /// Returns whether a lab has a sheet. It is asked once, so it must not depend on the moment.
+    /// Whether *Details and settings* has this sheet.
+    pub fn offers_sheet(&self, sheet: Sheet) -> bool {
+        let (view, has_metrics) = (&self.snapshot.get().view, self.with_run(|run| run.metrics().is_some()));
+        match sheet {
+            Sheet::Charts => has_metrics,
+            Sheet::Requests => !view.clients.is_empty() && !has_metrics,
+            Sheet::Invariants => !view.invariants.is_empty(),
+            Sheet::Attack => self.lesson_text.attack.is_offered(view),
+            Sheet::Logs => view.nodes.iter().any(|node| node.keeps_log),
+            _ => true,
+        }
     }
 
     /// Whether the tab that shows this sheet is open.

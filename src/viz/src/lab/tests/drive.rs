@@ -256,3 +256,12 @@ fn a_lab_about_a_price_writes_to_the_price() {
     state.send_write_request();
     assert!(state.keys_are_words());
 }
+
+#[test]
+fn a_lab_offers_only_the_sheets_that_it_can_fill() {
+    use crate::lab::sheet::Sheet;
+    let offered =
+        |state: LabState| [Sheet::Logs, Sheet::Requests, Sheet::Charts].map(|sheet| state.offers_sheet(sheet));
+    assert_eq!(offered(parted()), [true, true, false]);
+    assert_eq!(offered(crate::lab::fixture::course_lab("two-thousand")), [false, false, true]);
+}

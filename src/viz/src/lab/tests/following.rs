@@ -7,7 +7,7 @@ use pictures::snapshot::Selection;
 use sim::Action;
 
 use super::*;
-use crate::lab::questions::Question;
+use crate::lab::state::Question;
 
 const ANSWER: Time = Time(5_000_000);
 

@@ -78,7 +78,7 @@ pub(super) fn AttackSheet() -> impl IntoView {
             if progress.read().has_survived()
                 && can_check_linearizability
                 && has_only_invariants()
-                && !session.plan.read().checks_linearizability =>
+                && !session.options.read().checks_linearizability =>
         {
             (None, sentence + " Linearizability wasn’t checked.")
         }
@@ -232,7 +232,7 @@ fn Checked(session: Session) -> impl IntoView {
         let mut promise = session.promise.get()?;
         promise
             .checked
-            .extend(session.plan.read().checks_linearizability.then(|| history_promise(Level::Linearizable)));
+            .extend(session.options.read().checks_linearizability.then(|| history_promise(Level::Linearizable)));
         let (checked, waived) = broken.get().map_or((promise.checked, promise.waived), |name| (vec![name], Vec::new()));
         let checked = (!checked.is_empty()).then(|| view! { "Checked: "<b>{list(checked)}"."</b> });
         let waived = (!waived.is_empty()).then(|| format!(" Not promised with these settings: {}.", list(waived)));
@@ -259,7 +259,7 @@ fn Invariants(session: Session) -> impl IntoView {
 fn CommandLine(session: Session) -> impl IntoView {
     let (lab, note) = (use_lab(), RwSignal::new(String::new()));
     let file = move || lab.with_untracked(|state| format!("{}.toml", state.lab().id));
-    let command = move || format!("cutset hunt {} {}", file(), session.plan.read().hunt_flags());
+    let command = move || format!("cutset hunt {} {}", file(), session.options.read().hunt_flags());
     let save = move |_| {
         let Some(target) = session.target.get_untracked() else { return };
         let text = lab.with_untracked(|state| {

@@ -15,15 +15,16 @@ use crate::components::widgets::{aria_bool, target_value};
 
 #[component]
 pub(super) fn PlanOptions(session: Session, can_check_linearizability: bool) -> impl IntoView {
-    let (lab, plan) = (use_lab(), session.plan);
+    let (lab, options) = (use_lab(), session.options);
     let change = move |edit: &dyn Fn(&mut AttackOptions)| {
-        plan.update(edit);
+        options.update(edit);
         session.start(lab);
     };
     let counts = RUN_COUNTS.map(|runs| {
-        view! { <option value=runs prop:selected=move || plan.read().run_count == runs>{count_with_noun(runs as usize, "run")}</option> }
+        view! { <option value=runs prop:selected=move || options.read().run_count == runs>{count_with_noun(runs as usize, "run")}</option> }
     });
-    let set_runs = move |event| change(&|plan| plan.run_count = target_value(&event).parse().unwrap_or(plan.run_count));
+    let set_runs =
+        move |event| change(&|options| options.run_count = target_value(&event).parse().unwrap_or(options.run_count));
     let has_own_faults =
         move || session.target.read().iter().flat_map(|it| &it.scenario.script).any(|it| it.action.is_fault());
     let goal = move || {
@@ -40,11 +41,11 @@ pub(super) fn PlanOptions(session: Session, can_check_linearizability: bool) -> 
         Some(if scope.is_empty() { goal } else { format!("{goal}, with faults{scope}") })
     };
     let fault_switch = move |group: FaultGroup| {
-        let is_on = move || plan.read().faults.contains(&group);
-        let toggle = move |plan: &mut AttackOptions| {
-            let was_on = plan.faults.contains(&group);
-            plan.faults.retain(|other| *other != group);
-            plan.faults.extend((!was_on).then_some(group));
+        let is_on = move || options.read().faults.contains(&group);
+        let toggle = move |options: &mut AttackOptions| {
+            let was_on = options.faults.contains(&group);
+            options.faults.retain(|other| *other != group);
+            options.faults.extend((!was_on).then_some(group));
         };
         let count = move || {
             if is_on() { with_commas(session.added_faults(group) as u64) } else { "off".to_owned() }
@@ -65,7 +66,7 @@ pub(super) fn PlanOptions(session: Session, can_check_linearizability: bool) -> 
             {FaultGroup::ALL.into_iter().map(fault_switch).collect_view()}
             {can_check_linearizability.then(|| view! {
                 <label>
-                    <input type="checkbox" prop:checked=move || plan.read().checks_linearizability on:change=move |_| change(&|plan| plan.checks_linearizability ^= true)/>
+                    <input type="checkbox" prop:checked=move || options.read().checks_linearizability on:change=move |_| change(&|options| options.checks_linearizability ^= true)/>
                     "Also check that what clients saw is linearizable"
                 </label>
             })}

@@ -22,7 +22,7 @@ struct StoredSession(OnceCell<(Owner, Session)>);
 
 #[derive(Clone, Copy)]
 pub(super) struct Session {
-    pub(super) plan: RwSignal<AttackOptions>,
+    pub(super) options: RwSignal<AttackOptions>,
     pub(super) progress: RwSignal<Progress>,
     /// What is being attacked.
     pub(super) target: RwSignal<Option<AttackedLab>>,
@@ -44,7 +44,7 @@ impl Session {
             let (progress, protocol) = (RwSignal::<Progress>::default(), state.lab().scenario.protocol.name());
             let chunks = format!("attack_worker {protocol} {protocol}_queries");
             Self {
-                plan: RwSignal::new(target_of(state, state.lab().scenario.clone()).default_plan()),
+                options: RwSignal::new(target_of(state, state.lab().scenario.clone()).default_options()),
                 progress,
                 target: RwSignal::default(),
                 promise: RwSignal::default(),
@@ -68,7 +68,7 @@ impl Session {
 
     /// Starts a lesson's attack. Without a preset, attacks the lab as it stands, unless that has been done.
     pub(super) fn start_requested_attack(self, lab: LabContext, preset: &str) {
-        let Some(Preset { plan, settings }) = decode_message(preset) else {
+        let Some(Preset { options, settings }) = decode_message(preset) else {
             if self.target.read_untracked().is_none() || self.has_lab_changed(lab) {
                 self.start(lab);
             }
@@ -81,7 +81,7 @@ impl Session {
         if lab.with_untracked(|state| state.scenario.with(|shown| *shown != scenario)) {
             self.show_run_in_lab(lab, &scenario, poster, ATTACKED_RUN_NOTICE.to_owned());
         }
-        self.plan.set(plan);
+        self.options.set(options);
         self.start_on_scenario(lab, scenario);
     }
 
@@ -130,15 +130,16 @@ impl Session {
         self.promise.set(Some(target.promise()));
         self.target.set(Some(target));
         self.opened_failure.set_value(None);
-        self.progress.set(Progress::started(self.plan.read_untracked().run_count));
+        self.progress.set(Progress::started(self.options.read_untracked().run_count));
         self.resume();
     }
 
     /// Goes on with the runs that haven't been checked.
     pub(super) fn resume(self) {
         let Some(target) = self.target.get_untracked() else { return };
-        let (plan, done) = (self.plan.get_untracked(), self.progress.read_untracked().runs.len() as u32);
-        let rest = AttackOptions { first_seed: plan.first_seed + done, run_count: plan.run_count - done, ..plan };
+        let (options, done) = (self.options.get_untracked(), self.progress.read_untracked().runs.len() as u32);
+        let rest =
+            AttackOptions { first_seed: options.first_seed + done, run_count: options.run_count - done, ..options };
         self.progress.update(|progress| {
             progress.forget_failure();
             progress.is_running = true;
@@ -164,7 +165,7 @@ impl Session {
         } else if let Some(target) = self.target.get_untracked() {
             let is_own = number == 1 && progress.runs.first().is_some_and(|first| target.is_original_run(first));
             let run =
-                if is_own { target.original_run() } else { target.generate_run(&self.plan.get_untracked(), number) };
+                if is_own { target.original_run() } else { target.generate_run(&self.options.get_untracked(), number) };
             self.show_run_in_lab(lab, &run, run.until, name);
         }
     }
