@@ -1,18 +1,12 @@
-//! Labs for rendering tests: the course's own, and one with five nodes, two writing clients, and a partition between
-//! *A* and *B* and the rest.
+//! Labs for tests: the course's own, and a small one that tests act on.
 
 use std::path::Path;
 use std::sync::LazyLock;
 
 use course::{Course, LabBlock, Page};
 pub(crate) use labs::testing::two_leaders_lab;
-use labs::{Control, Lab, Panel, Size};
+use labs::Lab;
 use model::dials;
-use model::scenario::{ClientConfig, Scheduled};
-use model::testing::ms;
-use protocol_raft::RaftConfig;
-use registry::{ProtocolConfig, Scenario};
-use sim::{Action, Initiator, ProcessId, Span, Time};
 
 use crate::lab::state::LabState;
 
@@ -61,18 +55,4 @@ pub(crate) fn unscripted_lab(mut lab: Lab) -> LabState {
     }
     let run = lab.start();
     LabState::new(lab, run)
-}
-
-/// Returns five servers, of which *A* is elected and then cut off with the client.
-pub(crate) fn deposed_leader_lab() -> LabState {
-    let state = unscripted_lab(two_leaders_lab(Size::Small));
-    assert!(state.apply_action(Action::Expire { target: ProcessId(0).into(), timer: "election".into() }));
-    state.seek(ms(500));
-    state.send_write_request();
-    state.seek(ms(1_000));
-    let side = |ids: &[u8]| ids.iter().map(|&id| ProcessId(id).into()).collect();
-    assert!(state.apply_action(Action::Partition { groups: vec![side(&[0, 5]), side(&[1, 2, 3, 4])] }));
-    state.send_write_request();
-    state.seek(ms(3_000));
-    state
 }
