@@ -92,7 +92,8 @@ test('a report is prefilled with the section and a run that opens, and nothing i
 
   await page.evaluate(() => getSelection().removeAllRanges());
   await page.locator('#incident').evaluate((heading) => heading.scrollIntoView());
-  await page.locator('.toc summary').click();
+  // Playwright's own click would first scroll the page, because the bar lies in its scroll padding.
+  await page.locator('.toc summary').dispatchEvent('click');
   assert.match((await reportOf(page.locator('.toc [data-report]'))).body, /#incident\n/);
   assert.deepEqual([record.errors, record.requests.filter((url) => url.includes('example.org'))], [[], []]);
 
