@@ -4,8 +4,8 @@ use std::path::Path;
 use std::sync::LazyLock;
 
 use course::{Course, LabBlock, Page};
-pub(crate) use labs::testing::two_leaders_lab;
 use labs::Lab;
+pub(crate) use labs::testing::two_leaders_lab;
 use model::dials;
 
 use crate::lab::state::LabState;
