@@ -10,4 +10,6 @@ export const currentHeading = () =>
 
 /** Returns the heading of the section that has this node. @param {Node} node */
 export const headingOf = (node) =>
-  sectionHeadings.findLast((heading) => heading.compareDocumentPosition(node) & Node.DOCUMENT_POSITION_FOLLOWING);
+  sectionHeadings.findLast((heading) => heading.compareDocumentPosition(node) & Node.DOCUMENT_POSITION_FOLLOWING) ??
+  // A course's first lab comes before the heading of its section, in the same row.
+  sectionHeadings.find((heading) => node.parentElement?.closest('.place')?.parentElement?.contains(heading));
