@@ -124,7 +124,8 @@ class Question {
     // A room gives the verdict in a line of its own.
     const isSeen = isInRoom() || (!isAboutToBeCovered && isInSight(this.status));
     if (this.guess() && !isSeen && veil && plate) showVerdictBar({ verdict, answerText }, veil.element, plate);
-    form.setAttribute('data-read-past', '');
+    // After a poll, the presenter's run shows the answer, and the reader's own lab stays where they left it.
+    if (form.dataset.met !== 'room') form.setAttribute('data-read-past', '');
     form.dispatchEvent(new Event('settled'));
   }
 

@@ -20,7 +20,7 @@ export const guess = () => {
     const answer = answers[`${document.body.dataset.lesson}/${form.id}`];
     if (!answer) continue;
     all('input', form).find(input => input.dataset.letter === answer.letters[0] && !input.matches(':checked'))?.click();
-    if (answer.shown) form.setAttribute('data-met', '');
+    if (answer.shown) form.setAttribute('data-met', 'room');
   }
 };
 

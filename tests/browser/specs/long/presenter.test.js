@@ -59,7 +59,8 @@ describe('presenting', () => {
     const before = await other.state();
     await other.step();
     await plate.step();
-    assert.ok(await room.locator('.predict[data-state]').count() > 0, 'questions were passed on the way');
+    await room.getByRole('button', { name: 'Show the answer' }).first().click();
+    assert.ok(await room.locator('.predict[data-state]').count() > 0, 'a question has been passed');
     await press('Reset the room');
     await presenter.getByText('Every lab and question of the page is as the lesson has it.').waitFor();
     assert.equal(await room.locator('.predict[data-state], .predict :checked').count(), 0, 'no question is answered');
