@@ -73,7 +73,7 @@ onProjector('one lab takes the place of another, and the text behind them does n
 
 onProjector('a link in the text shows its moment on the whole screen, and the button leads back to that link', async (page) => {
   const plate = await mount(page, 'two-leaders');
-  await page.getByRole('button', { name: /read on/i }).first().click();
+  await page.getByRole('button', { name: 'Show the answer' }).first().click();
   const link = page.locator('.beside a[href*="#lab=two-leaders&ms="]:visible, .text [data-evidence="two-leaders"] [data-at-us]:visible').first();
   const before = (await plate.state()).us;
   await link.focus();

@@ -44,6 +44,8 @@ const unreadable = () => {
       if (left < -1 || right > width + 1) found.push(`${name(one)} stands from ${Math.round(left)} to ${Math.round(right)} of ${width} px`);
       // A line's box is higher than its letters.
       const air = (bottom - top) * 0.3;
+      // Veiled words are transparent, so the veil's hint may wrap onto them.
+      if (getComputedStyle(one).color === 'rgba(0, 0, 0, 0)' && one.closest('[data-veiled]')) continue;
       texts.push({ one, left: left + 1, right: right - 1, top: top + air, bottom: bottom - air });
     }
     const clip = one.closest('*');

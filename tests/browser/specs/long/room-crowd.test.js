@@ -33,14 +33,15 @@ describe('a room of 25', () => {
   test('24 follow through two sections', async (t) => {
     while (people.length < 24) await join();
     await says(desk.locator('[data-who]'), '24 follow you.');
-    for (const [number, id] of [['18.1', 'cut-the-leader-away'], ['18.2', 'what-becomes-of-the-old-leader']]) {
+    for (const id of ['cut-the-leader-away', 'what-becomes-of-the-old-leader']) {
+      const title = await projector.locator(`#${id}`).textContent();
       await everyone((page) => page.evaluate(() => {
         new MutationObserver(() => { window.toldAt = Date.now(); }).observe(document.querySelector('.room-line p'), { childList: true });
       }));
       const pressed = Date.now();
       await desk.keyboard.press('PageDown');
-      await everyone((page) => says(line(page), `Following the room at ${number}`));
-      t.diagnostic(`${number} reached the last page after ${Math.max(...await everyone((page) => page.evaluate(() => window.toldAt))) - pressed} ms`);
+      await everyone((page) => says(line(page), `Following the room at “${title}”`));
+      t.diagnostic(`“${title}” reached the last page after ${Math.max(...await everyone((page) => page.evaluate(() => window.toldAt))) - pressed} ms`);
       await everyone((page) => isAt(page, id));
       await everyone((page) => mount(page, 'two-leaders').then(() => page.evaluate((id) => document.getElementById(id).scrollIntoView(), id)), people.filter((_, nth) => nth % 2 === 0));
     }
@@ -143,7 +144,7 @@ describe('a room of 25', () => {
     await button(desk, 'Close the room').click();
     await button(desk, 'Yes, close it for everyone').click();
     await everyone((page) => says(line(page), 'The room has closed. What you did is still here.'));
-    assert.deepEqual(new Set(await everyone((page) => page.evaluate(() => String(Object.keys(localStorage))))), new Set(['cutset.progress /a/']));
+    assert.deepEqual(new Set(await everyone((page) => page.evaluate(() => String(Object.keys(localStorage).sort())))), new Set(['cutset.bookmarks /a/,cutset.progress /a/']));
     const { page } = await visit(browser, server.at('glossary/'));
     await page.waitForLoadState('networkidle');
     assert.equal(await line(page).count(), 0);
