@@ -58,6 +58,8 @@ describe('a lab within reach', () => {
 
   test('a finger that moves up or down over any part of it scrolls the page, and does nothing else', { timeout: 120_000 }, async () => {
     const { page, plate, context } = await open(phone);
+    // Scrolling past an open question would take the lab to its answer.
+    await readOn(page);
     const before_ = await standing(plate);
     for (const part of ['.plate-head', '.stage-svg', '[data-node="A"]', '[data-link="A-B"] .link-hit', '.now', '[data-timeline="line"]', '[data-playhead]', '.row', '.plate-foot']) {
       const room = await swipeOver(page, plate, part);

@@ -30,6 +30,12 @@ impl LabState {
         self.playback.glide.get().is_some()
     }
 
+    /// Returns the moment that a link or a reload keeps: the one last drawn, or where the text is taking the lab.
+    pub(crate) fn linked_time(&self) -> Time {
+        let drawn = self.snapshot.with_untracked(|snapshot| snapshot.view.at);
+        self.playback.glide.get().filter(|glide| glide.reached == drawn).map_or(drawn, |glide| glide.to)
+    }
+
     /// Takes an untouched lab to a moment: forwards by [`Self::glide`], or back at once, with no trace of the answer.
     pub(crate) fn follow_text(&self, to: Time, now_ms: f64) {
         let (from, is_untouched) = (self.now(), self.is_untouched());

@@ -111,7 +111,7 @@ pub(crate) fn changed_run_link(state: &LabState) -> String {
 
 /// Returns a link to this run and moment.
 pub fn current_moment_url(state: &LabState) -> String {
-    let at = state.snapshot.with_untracked(|s| s.view.at);
+    let at = state.linked_time();
     let page = document().url().unwrap_or_default();
     state.scenario.try_with(|scenario| share_link::build(&page, &state.lab().id, scenario, at)).unwrap_or_default()
 }

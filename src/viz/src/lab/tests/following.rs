@@ -64,6 +64,16 @@ fn an_untouched_lab_glides_to_the_answer_and_jumps_back() {
 }
 
 #[test]
+fn a_link_made_on_the_way_leads_to_the_answer_unless_the_reader_has_moved_the_lab() {
+    let state = following(|_| {});
+    assert!(state.glide(100.0, true));
+    assert_eq!(state.linked_time(), ANSWER);
+
+    state.pause_at(ms(4_000));
+    assert_eq!(state.linked_time(), ms(4_000));
+}
+
+#[test]
 fn with_reduced_motion_or_out_of_sight_it_jumps() {
     for (is_reduced, is_visible) in [(true, true), (false, false)] {
         let state = following(|state| state.playback.reduced_motion.set(is_reduced));
