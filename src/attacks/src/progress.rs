@@ -1,6 +1,6 @@
 //! An attack as the page follows it, report by report.
 
-use model::words::with_commas;
+use model::words::count_with_noun;
 
 use crate::options::FaultGroup;
 use crate::report::{Counterexample, Mark, Outcome, Report, RunReport};
@@ -84,13 +84,8 @@ impl Progress {
             Outcome::Survived | Outcome::Broken => None,
         });
         let (why, count) = (reasons.next()?, reasons.count() + 1);
-        Some(format!("{} undecided, which doesn’t count as surviving: {why}.", count_with_noun(count, "run")))
+        Some(format!("{} undecided, which doesn’t count as surviving: {why}.", count_with_noun(count as u64, "run")))
     }
-}
-
-/// Formats a count with its noun: `1 run`, `2,000 runs`.
-pub fn count_with_noun(count: usize, noun: &str) -> String {
-    format!("{} {noun}{}", with_commas(count as u64), if count == 1 { "" } else { "s" })
 }
 
 /// Returns the number of faults among some marks, which leaves out the requests.

@@ -116,6 +116,16 @@ pub trait RunQueries {
     /// `slowdown` at which the run is played, the more headlines there is time to read.
     fn paced_headline_at(&self, at: Time, slowdown: u64) -> Option<Headline>;
 
+    /// Checks whether [`SeekableRun::act`] would accept an action at the cursor.
+    ///
+    /// # Errors
+    /// Tells the reader why the action isn't possible now.
+    fn check_action(&self, action: &Action<Op>) -> Result<(), Refusal>;
+
+    /// Returns the first event up to the cursor in which a cut or a crash loses a message, or a pause or a slowdown
+    /// holds one up.
+    fn first_message_stopped_by(&self, fault: EventId) -> Option<EventId>;
+
     /// Describes an action in the infinitive, and a request in the protocol's own words.
     fn describe_action(&self, action: &Action<Op>) -> String;
 

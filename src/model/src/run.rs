@@ -172,6 +172,8 @@ impl<C: AnyConfig> Run<C> {
         fn paced_headline_at(&self, at: Time, slowdown: u64) -> Option<Headline>;
         #[cfg(not(split))] fn memory_usage(&self) -> crate::playback::MemoryUsage;
         #[cfg(not(split))] fn trace_hash(&self) -> u64;
+        fn check_action(&self, action: &Action<Op>) -> Result<(), Refusal>;
+        fn first_message_stopped_by(&self, fault: EventId) -> Option<EventId>;
         fn describe_action(&self, action: &Action<Op>) -> String;
         fn sequence(&self) -> Option<crate::view::sequence::Sequence>;
         fn handler_step(&self, message: sim::MsgId) -> Option<crate::view::sequence::Step>;

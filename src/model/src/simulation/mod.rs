@@ -115,6 +115,11 @@ impl<P: Narrate> Simulation<P> {
         }
     }
 
+    fn check_target(&self, action: &Action<Op>) -> Result<(), Refusal> {
+        let protocol = self.timeline.protocol();
+        refuse(&self.names, protocol.server_count(), protocol.process_count(), action).map_or(Ok(()), Err)
+    }
+
     fn servers(&self) -> impl Iterator<Item = ProcessId> + use<P> {
         (0..self.timeline.protocol().server_count()).map(ProcessId)
     }
@@ -188,10 +193,7 @@ impl<P: Narrate> SeekableRun for Simulation<P> {
     }
 
     fn act(&mut self, action: Action<Op>) -> Result<(), Refusal> {
-        let protocol = self.timeline.protocol();
-        if let Some(refusal) = refuse(&self.names, protocol.server_count(), protocol.process_count(), &action) {
-            return Err(refusal);
-        }
+        self.check_target(&action)?;
         self.timeline.apply_action(action).map_err(|why| Refusal(words::lazy::refusal(&self.names, &why)))?;
         self.follow();
         Ok(())

@@ -154,6 +154,23 @@ impl<P: Narrate> RunQueries for Simulation<P> {
             .map_or_else(Vec::new, |measures| chart::build_charts(&measures, &names, frontier))
     }
 
+    fn check_action(&self, action: &Action<Op>) -> Result<(), Refusal> {
+        self.check_target(action)?;
+        self.timeline.check_action(action).map_err(|why| Refusal(words::lazy::refusal(&self.names, &why)))
+    }
+
+    fn first_message_stopped_by(&self, fault: EventId) -> Option<EventId> {
+        let (trace, now) = (self.timeline.trace(), self.cursor_time());
+        let target = trace.get(fault)?.process;
+        let mut later = trace.since(fault.0 as usize).take_while(|event| event.at <= now);
+        let stopped = later.find(|event| match event.kind {
+            sim::EventKind::Dropped { .. } => event.cause == Some(fault),
+            sim::EventKind::Queued { .. } => event.process == target,
+            _ => false,
+        });
+        stopped.map(|event| event.id)
+    }
+
     fn describe_action(&self, action: &Action<Op>) -> String {
         let Action::Request { to, op } = action else { return words::describe_action(&self.names, action) };
         format!("ask {} to {}", words::target_name(&self.names, to), words::describe_request::<P>(&self.names, op))

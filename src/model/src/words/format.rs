@@ -34,15 +34,15 @@ pub fn spell_number(number: usize, spelled_max: usize) -> String {
     }
 }
 
-/// A count with its noun: `1 vote`, `3 votes`.
+/// A count with its noun: `1 vote`, `2,000 votes`.
 pub fn count_with_noun(number: u64, noun: &str) -> String {
     let s = if number == 1 { "" } else { "s" };
-    format!("{number} {noun}{s}")
+    format!("{} {noun}{s}", with_commas(number))
 }
 
 /// A count with words whose plural is irregular: `1 copy`, `3 copies`.
 pub fn pluralize(number: u64, singular: &str, plural: &str) -> String {
-    format!("{number} {}", if number == 1 { singular } else { plural })
+    format!("{} {}", with_commas(number), if number == 1 { singular } else { plural })
 }
 
 /// Converts the first character to upper case.

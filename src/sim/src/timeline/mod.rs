@@ -172,18 +172,27 @@ impl<P: Protocol> Timeline<P> {
         trace
     }
 
+    /// Checks whether [`Self::apply_action`] would accept an action at the cursor.
+    ///
+    /// # Errors
+    /// If the action isn't possible now.
+    pub fn check_action(&self, action: &Action<OpOf<P>>) -> Result<(), ActionError> {
+        self.world().check_action(&self.setup, action)?;
+        if self.now() >= self.end {
+            return Err(ActionError::RunEnded);
+        }
+        if self.past_world.is_some() { self.check_branch_limit() } else { Ok(()) }
+    }
+
     /// Applies a reader's action at the cursor, and returns its event. If the cursor is before the frontier, this forks
     /// a new branch and switches to it.
     ///
     /// # Errors
     /// If the action isn't possible now. The timeline is then unchanged.
     pub fn apply_action(&mut self, action: Action<OpOf<P>>) -> Result<EventId, ActionError> {
-        self.world().check_action(&self.setup, &action)?;
-        if self.now() >= self.end {
-            return Err(ActionError::RunEnded);
-        }
+        self.check_action(&action)?;
         if self.past_world.is_some() {
-            self.fork()?;
+            self.fork();
         }
         let branch = &mut self.branches[self.current];
         let at = branch.frontier_world.now();
@@ -217,8 +226,7 @@ impl<P: Protocol> Timeline<P> {
     }
 
     /// Creates a branch at the cursor and switches to it.
-    fn fork(&mut self) -> Result<(), ActionError> {
-        self.check_branch_limit()?;
+    fn fork(&mut self) {
         let frontier_world = self.past_world.take().expect("the cursor is before the frontier");
         let parent = &self.branches[self.current];
         let forked_at = frontier_world.now();
@@ -237,7 +245,6 @@ impl<P: Protocol> Timeline<P> {
         self.checkpoints.fork(self.current, self.branches.len(), events);
         self.current = self.branches.len();
         self.branches.push(branch);
-        Ok(())
     }
 }
 

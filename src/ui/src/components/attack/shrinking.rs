@@ -1,8 +1,9 @@
 //! A failure as it shrinks: a row of faults for each of a few versions.
 
-use attacks::progress::{Progress, assign_fault_columns, count_faults, count_with_noun};
+use attacks::progress::{Progress, assign_fault_columns, count_faults};
 use attacks::{FaultGroup, Mark};
 use leptos::prelude::*;
+use model::words::count_with_noun;
 
 /// A few faults stay close together.
 const COLUMNS_MIN: usize = 14;
@@ -43,7 +44,7 @@ pub(crate) fn ShrinkRows(
             placed.push((needed.clone(), code));
         }
         let row = |(marks, code): (Vec<(usize, Mark)>, String)| {
-            let faults = count_with_noun(marks.len(), "fault");
+            let faults = count_with_noun(marks.len() as u64, "fault");
             let label = faults.clone();
             let drawn = marks.iter().filter_map(|(column, mark)| Some((*column, mark.group?))).map(|(column, group)| {
                 let is_needed = is_done && needed.iter().any(|(other, _)| *other == column);

@@ -2,9 +2,10 @@
 
 use core::fmt::Write as _;
 
-use attacks::progress::{Progress, count_faults, count_with_noun};
+use attacks::progress::{Progress, count_faults};
 use attacks::{Outcome, RunReport};
 use leptos::prelude::*;
+use model::words::count_with_noun;
 use wasm_bindgen::JsCast;
 use web_sys::{Element, KeyboardEvent, MouseEvent};
 
@@ -88,7 +89,7 @@ pub(crate) fn Tiles(
             Outcome::Broken => "broken",
             Outcome::Undecided(_) => "undecided",
         };
-        format!("Run {}, {}: {outcome}", run.number, count_with_noun(count_faults(&run.marks), "fault"))
+        format!("Run {}, {}: {outcome}", run.number, count_with_noun(count_faults(&run.marks) as u64, "fault"))
     };
     let number_at = move |event: &MouseEvent| {
         let area = event.current_target()?.dyn_into::<Element>().ok()?.get_bounding_client_rect();

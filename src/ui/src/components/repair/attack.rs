@@ -1,9 +1,9 @@
 //! The attack on the script: its verdict, the known traps, and the generated runs.
 
-use attacks::progress::count_with_noun;
 use attacks::repair::ExerciseKind;
 use attacks::{Outcome, RUN_COUNTS};
 use leptos::prelude::*;
+use model::words::count_with_noun;
 use registry::scripts::NO_ERRORS;
 
 use super::script::Warnings;
@@ -17,7 +17,7 @@ pub(super) fn AttackPanel(bench: Workbench) -> impl IntoView {
     view! {
         <Verdict bench>
             <div class="repair-traps" role="group" aria-label="Known traps" hidden=trap_count == 0>
-                <small>{count_with_noun(trap_count, "known trap")}</small>
+                <small>{count_with_noun(trap_count as u64, "known trap")}</small>
                 <div>{(1..=trap_count as u32).map(|number| view! { <TrapButton bench number/> }).collect_view()}</div>
             </div>
             <GeneratedRuns bench columns=28/>
@@ -73,7 +73,7 @@ pub(super) fn GeneratedRuns(bench: Workbench, columns: u32) -> impl IntoView {
     let (progress, trap_count) = (bench.progress, bench.exercise.read_value().trap_titles.len());
     view! {
         <div class="repair-random">
-            <small>{move || count_with_noun((progress.read().total as usize).saturating_sub(trap_count), "generated run")}</small>
+            <small>{move || count_with_noun(u64::from(progress.read().total).saturating_sub(trap_count as u64), "generated run")}</small>
             <Tiles progress first=trap_count as u32 + 1 columns open=move |number| bench.open_numbered_run(number)/>
         </div>
     }
@@ -83,7 +83,7 @@ pub(super) fn GeneratedRuns(bench: Workbench, columns: u32) -> impl IntoView {
 fn verdict_sentence(bench: Workbench) -> (bool, String) {
     let progress = bench.progress.read();
     let (checked_runs, broken) =
-        (count_with_noun(progress.runs.len(), "run"), progress.outcome_count(&Outcome::Broken));
+        (count_with_noun(progress.runs.len() as u64, "run"), progress.outcome_count(&Outcome::Broken));
     let before = match bench.broken_before.get() {
         Some(before) if before > 0 && progress.runs.len() == progress.total as usize => {
             format!(" Your last attempt broke in {before}.")

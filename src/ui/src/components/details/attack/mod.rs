@@ -3,7 +3,7 @@
 mod options;
 mod session;
 
-use attacks::progress::{Progress, count_faults, count_with_noun};
+use attacks::progress::{Progress, count_faults};
 use attacks::{Counterexample, DeclaredPromise, FaultGroup, Outcome};
 use check::history::Level;
 use check::hunt::checker::history_promise;
@@ -11,6 +11,7 @@ use labs::toml_writer::{LabHeader, to_lab_toml};
 use leptos::prelude::*;
 use leptos::task::spawn_local;
 use model::view::InvariantView;
+use model::words::count_with_noun;
 use sim::Time;
 use viz::dom::page::{focus, matches_media};
 use viz::dom::sight;

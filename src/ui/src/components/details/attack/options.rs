@@ -1,10 +1,10 @@
 //! The choices of an attack. Changing one starts it again.
 
-use attacks::progress::count_with_noun;
 use attacks::{AttackOptions, FaultGroup, RUN_COUNTS};
 use check::hunt::LabPromise;
 use leptos::prelude::*;
 use model::headline::format_span;
+use model::words::count_with_noun;
 use model::words::{join_with_and, with_commas};
 use sim::{Span, Time};
 
@@ -21,7 +21,7 @@ pub(super) fn PlanOptions(session: Session, can_check_linearizability: bool) -> 
         session.start(lab);
     };
     let counts = RUN_COUNTS.map(|runs| {
-        view! { <option value=runs prop:selected=move || options.read().run_count == runs>{count_with_noun(runs as usize, "run")}</option> }
+        view! { <option value=runs prop:selected=move || options.read().run_count == runs>{count_with_noun(runs.into(), "run")}</option> }
     });
     let set_runs =
         move |event| change(&|options| options.run_count = target_value(&event).parse().unwrap_or(options.run_count));

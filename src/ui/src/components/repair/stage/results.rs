@@ -1,10 +1,10 @@
 //! The results of a stage: the steps of the run that is shown, and the list of the attack's runs.
 
-use attacks::progress::count_with_noun;
 use attacks::repair::{Origin, Replay};
 use labs::decode_run;
 use leptos::prelude::*;
 use model::words::capitalize;
+use model::words::count_with_noun;
 use registry::ProtocolConfig;
 use sim::Span;
 
@@ -65,7 +65,7 @@ fn evidence_view(bench: Workbench) -> AnyView {
         <EvidenceHeader bench/>
         <dl class="repair-evidence">
             <dt>"Held"</dt><dd>"Every property of this stage, and the cluster always recovered."</dd>
-            <dt>"Tried"</dt><dd>{format!("{} and {}.", count_with_noun(traps, "known trap"), count_with_noun(generated, "generated run"))}</dd>
+            <dt>"Tried"</dt><dd>{format!("{} and {}.", count_with_noun(traps as u64, "known trap"), count_with_noun(generated as u64, "generated run"))}</dd>
         </dl>
     }
     .into_any()
