@@ -2,6 +2,7 @@
 
 use check::hunt::{HuntOptions, LabPromise, Promise, with_random_faults};
 use labs::{AttackMode, decode_run};
+use model::dials;
 use model::scenario::ValidationError;
 use registry::Scenario;
 use serde::{Deserialize, Serialize};
@@ -26,8 +27,18 @@ pub struct DeclaredPromise {
     pub promise: Promise,
     /// The faults that are selected by default.
     pub faults: Vec<FaultGroup>,
+    pub fix: Option<Fix>,
     /// The table's source, for the lab file that the page saves.
     pub toml: String,
+}
+
+/// The change with which a lab that breaks its promise keeps it.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Fix {
+    /// What to do, in the imperative and without a full stop.
+    pub text: String,
+    /// Keys and values.
+    pub settings: Vec<(String, String)>,
 }
 
 impl DeclaredPromise {
@@ -57,6 +68,15 @@ impl AttackedLab {
     /// Returns the promise as it applies with the scenario's settings.
     pub fn promise(&self) -> LabPromise {
         LabPromise::new(&self.scenario, self.declared_promise.as_ref().map(|declared| &declared.promise))
+    }
+
+    /// Returns the lab's fix and the scenario with it, unless the lab has none or has it applied already.
+    pub fn fixed(&self) -> Option<(Fix, Scenario)> {
+        let (fix, mut scenario) = (self.declared_promise.as_ref()?.fix.clone()?, self.scenario.clone());
+        for (key, value) in &fix.settings {
+            dials::set(&mut scenario, key, value).ok()?;
+        }
+        (scenario != self.scenario).then_some((fix, scenario))
     }
 
     /// Returns the options for the lab's *Attack it* button.
@@ -155,8 +175,7 @@ fn try_seeds(
         if let Some(violation) = verdict.broken {
             let find_violation = |candidate: &_| checker.check(candidate).ok()?.broken;
             let (shrunk, violation) = shrink_lab_run(&find_violation, &original, &scenario, violation, report);
-            let mut replay = shrunk.start()?;
-            replay.seek(shrunk.script.last().map_or(violation.at, |last| last.at.max(violation.at)));
+            let replay = shrunk.start()?;
             report(Report::Shrunk(describe_counterexample(seed, &shrunk, violation, Some(&replay))));
             break;
         }

@@ -13,8 +13,9 @@ pub mod repair;
 mod report;
 mod schedules;
 mod shrink;
+pub mod verdict;
 
-pub use lab::{AttackedLab, DeclaredPromise, run, run_job};
+pub use lab::{AttackedLab, DeclaredPromise, Fix, run, run_job};
 pub use message::{decode_message, encode_message};
 pub use options::{AttackOptions, FaultGroup, Preset, RUN_COUNTS};
 pub use report::{Counterexample, Mark, Outcome, Report, RunReport, Violation};

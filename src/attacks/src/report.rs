@@ -125,8 +125,6 @@ pub struct Counterexample {
     pub code: String,
     /// The broken promise's name.
     pub promise: String,
-    /// The violated invariant that the lab's headline names at that time, if any.
-    pub invariant: Option<String>,
     /// A clause that describes the violation.
     pub description: String,
     pub marks: Vec<Mark>,

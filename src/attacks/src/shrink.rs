@@ -85,7 +85,6 @@ pub(super) fn describe_counterexample(
         run_number,
         code: encode_at_violation(shrunk, &violation),
         promise: violation.promise,
-        invariant: replay.and_then(|run| run.headline_at(violation.at)?.violated_invariant).map(str::to_owned),
         description: violation.description,
         marks: Mark::from_script(shrunk),
         actions: shrunk.script.iter().map(describe).collect(),

@@ -122,6 +122,9 @@ pub trait RunQueries {
     /// Tells the reader why the action isn't possible now.
     fn check_action(&self, action: &Action<Op>) -> Result<(), Refusal>;
 
+    /// Returns the events of the reader's actions in an inclusive time range, oldest first.
+    fn reader_actions(&self, from: Time, to: Time) -> Vec<EventView>;
+
     /// Returns the first event up to the cursor in which a cut or a crash loses a message, or a pause or a slowdown
     /// holds one up.
     fn first_message_stopped_by(&self, fault: EventId) -> Option<EventId>;

@@ -173,6 +173,7 @@ impl<C: AnyConfig> Run<C> {
         #[cfg(not(split))] fn memory_usage(&self) -> crate::playback::MemoryUsage;
         #[cfg(not(split))] fn trace_hash(&self) -> u64;
         fn check_action(&self, action: &Action<Op>) -> Result<(), Refusal>;
+        fn reader_actions(&self, from: Time, to: Time) -> Vec<crate::view::EventView>;
         fn first_message_stopped_by(&self, fault: EventId) -> Option<EventId>;
         fn describe_action(&self, action: &Action<Op>) -> String;
         fn sequence(&self) -> Option<crate::view::sequence::Sequence>;

@@ -45,7 +45,7 @@ fn render_summary_item(item: &SummaryItem, retold: &dyn Fn(&str) -> String) -> M
 
 /// Adapts a name to follow its number: in lower case unless it begins with an abbreviation, and in the
 /// singular after 1.
-pub(crate) fn inflect_name_after_number(name: &str, value: i64) -> String {
+pub fn inflect_name_after_number(name: &str, value: i64) -> String {
     let mut name = name.to_owned();
     if name.chars().nth(1).is_some_and(char::is_lowercase) {
         name.get_mut(..1).into_iter().for_each(str::make_ascii_lowercase);

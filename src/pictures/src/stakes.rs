@@ -281,7 +281,7 @@ fn render_ledger(words: &Ledger, ledger: &LedgerView, people: &People, end: Time
 }
 
 /// Returns the sum of the successful amounts, or their number if the ledger is `counted`.
-pub(super) fn amounts_total(words: &Ledger, rows: &[LedgerRow]) -> i64 {
+pub fn amounts_total(words: &Ledger, rows: &[LedgerRow]) -> i64 {
     let done = || rows.iter().filter(|row| row.verdict == Verdict::Ok).count();
     if words.compares_counts { i64::try_from(done()).unwrap_or(i64::MAX) } else { LedgerRow::sum_successful(rows) }
 }

@@ -140,7 +140,7 @@ pub fn describe_view(view: &View, unused: &[ProcessId]) -> Vec<String> {
     }));
     for c in view.clients.iter().filter(|c| c.pending_op.is_some()) {
         if let Some((op, since)) = &c.pending_op {
-            sentences.push(format!("Client {} has waited {} ms for {op}.", c.name, view.at.since(*since).0 / 1_000));
+            sentences.push(format!("{} has waited {} ms for {op}.", c.name, view.at.since(*since).0 / 1_000));
         }
     }
     sentences.push(if view.message_streams.is_empty() {
@@ -152,7 +152,9 @@ pub fn describe_view(view: &View, unused: &[ProcessId]) -> Vec<String> {
         .invariants
         .iter()
         .filter_map(|p| {
-            p.violation.as_ref().map(|b| format!("{} broke at {} ms: {}.", p.name, whole_ms(b.at), b.description))
+            p.violation
+                .as_ref()
+                .map(|b| format!("The promise “{}” broke at {} ms: {}.", p.name, whole_ms(b.at), b.description))
         })
         .collect();
     match (broken.is_empty(), view.invariants.is_empty()) {

@@ -28,7 +28,7 @@ pub use inject::with_random_faults;
 pub use mix::{FaultKind, FaultMix, ParseFaultKindError};
 pub use options::HuntOptions;
 pub use outcome::{FailingRun, HuntOutcome, HuntStats, StoppedRuns};
-pub use promise::{LabPromise, Promise, without_readers_faults};
+pub use promise::{LabPromise, Promise, changes_setting, without_readers_faults};
 pub use schedule::{ScheduleParams, generate_schedule};
 pub use search::{check_and_shrink, hunt};
 pub use shrink::{ShrinkResult, round_amounts, shrink, shrink_actions};

@@ -204,7 +204,7 @@ pub fn without_readers_faults(scenario: &Scenario) -> Vec<Scheduled> {
 }
 
 /// Whether an action is a write that changes a setting.
-pub(super) fn changes_setting(scenario: &Scenario, scheduled: &Scheduled) -> bool {
+pub fn changes_setting(scenario: &Scenario, scheduled: &Scheduled) -> bool {
     let Action::Request { op: Op::Put { key, .. }, .. } = &scheduled.action else { return false };
     key.starts_with(POLICY_KEY_PREFIX) || scenario.protocol.live_settings().iter().any(|setting| setting.key == key)
 }

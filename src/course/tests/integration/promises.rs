@@ -1,5 +1,7 @@
 //! The labs' promises: attacks break the designs that the lessons show failing, and the fixes survive.
 
+use attacks::progress::Progress;
+use attacks::verdict::Verdict;
 use attacks::{AttackOptions, AttackedLab, Counterexample, DeclaredPromise, Outcome, Report};
 use check::hunt::with_random_faults;
 use labs::AttackMode;
@@ -75,6 +77,45 @@ fn every_lab_has_a_promise_that_can_be_broken_or_no_button() {
         );
         assert!(lab_lines().any(|line| line.result != "survives"), "promises.txt lacks settings that break {name}");
     }
+}
+
+#[test]
+fn a_lab_that_fails_by_itself_offers_a_fix_that_survives() {
+    let lines = expectations();
+    let mut fix_count = 0;
+    for (name, _, target) in course_labs() {
+        let Some((fix, scenario)) = target.fixed() else { continue };
+        let has_line = |result: &str, settings: &[(String, String)]| {
+            let settings: Vec<_> = settings.iter().map(|(key, value)| (key.as_str(), value.as_str())).collect();
+            lines.iter().any(|line| line.lab == name && line.result == result && line.settings == settings)
+        };
+        assert!(
+            has_line("fails", &[]) && has_line("survives", &fix.settings),
+            "promises.txt doesn't confirm the fix of {name}"
+        );
+        assert!(AttackedLab { scenario, ..target }.fixed().is_none(), "{name} offers its fix twice");
+        fix_count += 1;
+    }
+    assert!(fix_count > 30, "only {fix_count} labs have a fix");
+}
+
+#[test]
+fn an_attack_tells_a_labs_own_failure_from_one_that_it_finds() {
+    let verdict = |lab| {
+        let (target, mut progress) = (lab_target(lab), Progress::started(200));
+        attacks::run(&target, &target.default_options(), &mut |report| progress.add_report(report)).unwrap();
+        Verdict::of(&progress, &target)
+    };
+    let (own, found) = (verdict("2/twice"), verdict("27/green-suite"));
+    assert!(own.is_own_failure && own.badge.is_none(), "{own:?}");
+    assert!(!found.is_own_failure && found.badge.is_some() && found.sentence.ends_with("one is enough."), "{found:?}");
+}
+
+#[test]
+fn sentences_call_a_promised_invariant_by_the_promises_name() {
+    let text = "protocol = 'raft'\nnodes = ['A']\npromise = { text = 'One leader.', invariants = ['Election safety'] }";
+    let (_, lesson_text) = course::lab_file::parse_with_lesson_text("a.toml", text).unwrap();
+    assert_eq!(lesson_text.stake.people.phrases, [("“Election safety”".to_owned(), "“One leader”".to_owned())]);
 }
 
 #[test]
@@ -161,7 +202,6 @@ fn a_counterexample_uses_the_terms_of_its_labs_story() {
     let card = attack_after_fault("9/the-card", Action::Pause, "B");
     assert_eq!(card.actions, ["At 500 ms, ask Tab1 to place an order", "At 750 ms, ask Tab2 to place an order"]);
     assert!(card.description.starts_with("“€ of goods sent” is 60, above the limit of 30"), "{}", card.description);
-    assert_eq!(card.invariant.as_deref(), Some("Conservation"));
     let twice = attack_after_fault("2/twice", Action::Crash, "D");
     assert!(twice.description.contains("card + 30"), "{}", twice.description);
 }
@@ -281,6 +321,8 @@ fn a_mistake_in_a_promise_is_reported_with_its_line() {
         ("promise.on = ['Z']", "no node `Z`"),
         ("promise.between = ['3s', '2s']", "a later end"),
         ("promise.requests = [{ crash = 'A' }]", "isn't a client's request"),
+        ("promise.fix = { text = 'T', settings = ['raft.pre_vot = true'] }", "there is no setting"),
+        ("promise.fix = { text = 'T', settings = ['raft.reads = local'] }", "changes nothing"),
         ("promise.whithin = '2s'", "`within`"),
         ("attack = false", "remove one of the two"),
     ] {

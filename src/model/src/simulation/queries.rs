@@ -1,6 +1,6 @@
 //! Implements [`RunQueries`] and [`BranchAndCausalityTools`], which playback doesn't need.
 
-use sim::{Action, EventId, EventSet, ProcessId, Span, Time};
+use sim::{Action, EventId, EventSet, Initiator, ProcessId, Span, Time};
 
 use super::{Simulation, entry};
 use crate::chart::{self, Chart, Metrics};
@@ -12,7 +12,7 @@ use crate::protocol_view::{AggregatedTraffic as _, FiguresAndScenes as _, LiveSe
 use crate::record::Record;
 use crate::view::scene::{SceneKind, SceneView};
 use crate::view::{
-    BusinessImpact, CauseStep, Diagram, Hop, ImpactQuery, LOG_CELLS_PER_QUERY_MAX, LogCell, LogEntryEvents,
+    BusinessImpact, CauseStep, Diagram, EventView, Hop, ImpactQuery, LOG_CELLS_PER_QUERY_MAX, LogCell, LogEntryEvents,
     ServerRequests, Summary, View,
 };
 use crate::words;
@@ -157,6 +157,15 @@ impl<P: Narrate> RunQueries for Simulation<P> {
     fn check_action(&self, action: &Action<Op>) -> Result<(), Refusal> {
         self.check_target(action)?;
         self.timeline.check_action(action).map_err(|why| Refusal(words::lazy::refusal(&self.names, &why)))
+    }
+
+    fn reader_actions(&self, from: Time, to: Time) -> Vec<EventView> {
+        let actions = self.record().actions.iter().filter_map(|id| self.timeline.trace().get(*id));
+        actions
+            .filter(|event| (from..=to).contains(&event.at) && event.kind.initiator() == Some(Initiator::Reader))
+            .filter(|event| !matches!(event.kind, sim::EventKind::Refused { .. }))
+            .map(|event| self.event_view(event))
+            .collect()
     }
 
     fn first_message_stopped_by(&self, fault: EventId) -> Option<EventId> {

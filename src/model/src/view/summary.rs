@@ -24,6 +24,9 @@ pub struct Figure {
     /// Whether it shows that something has gone wrong.
     #[serde(rename = "wrong")]
     pub indicates_error: bool,
+    /// Whether it is a rate over a short time, which varies by chance.
+    #[serde(skip)]
+    pub is_noisy: bool,
 }
 
 /// The unit of a [`Figure`].
@@ -105,7 +108,7 @@ pub struct LivenessGoal {
 impl Figure {
     /// Creates a figure that is not marked as wrong.
     pub fn new(name: &str, value: i64) -> Self {
-        Self { name: name.to_owned(), label: None, value, indicates_error: false }
+        Self { name: name.to_owned(), label: None, value, indicates_error: false, is_noisy: false }
     }
 
     /// Sets whether the figure shows that something has gone wrong.

@@ -195,6 +195,8 @@ pub enum DetailsCommand {
     ShowSheet(Sheet),
     /// Opens a sheet, or closes the details if that sheet is open.
     ToggleSheet(Sheet),
+    /// Shows the run without the reader's latest change beside the lab.
+    CompareWithBaseline,
     /// Seeks to the next event of a kind.
     JumpToNext(Landmark),
     /// Seeks to the previous event of a kind.
@@ -302,6 +304,7 @@ impl Command {
             "escape" => Tool::Escape.into(),
             "closer" => Details::Toggle.into(),
             "open" => Details::ShowSheet(text("data-tab")?.parse().ok()?).into(),
+            "compare-baseline" => Details::CompareWithBaseline.into(),
             "inspect" => Details::ShowSheet(Sheet::Machines).into(),
             "dials" => Details::ToggleSheet(Sheet::Settings).into(),
             "share" => Details::ToggleSheet(Sheet::Share).into(),
@@ -315,7 +318,7 @@ impl Command {
 #[cfg(test)]
 mod tests {
     /// The sources that write prerendered controls.
-    const SOURCES: [&str; 12] = [
+    const SOURCES: [&str; 13] = [
         include_str!("../panels/menu.rs"),
         include_str!("../panels/sides.rs"),
         include_str!("../panels/text_view.rs"),
@@ -323,6 +326,7 @@ mod tests {
         include_str!("../playground/poster.rs"),
         include_str!("../ssr/rows.rs"),
         include_str!("../ssr/skeleton.rs"),
+        include_str!("status.rs"),
         include_str!("transport.rs"),
         include_str!("../../../pictures/src/timeline/runs.rs"),
         include_str!("../../../pictures/src/timeline/scripted.rs"),

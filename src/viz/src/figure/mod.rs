@@ -4,5 +4,6 @@ pub mod command;
 pub mod handle;
 pub mod narration;
 pub mod parts;
+pub(crate) mod status;
 pub(crate) mod timeline;
 pub(crate) mod transport;

@@ -6,7 +6,7 @@
 use maud::{Markup, html};
 use reactive_graph::prelude::*;
 
-use crate::figure::{timeline, transport};
+use crate::figure::{status, timeline};
 use crate::lab::state::LabState;
 
 /// A changing part: its `data-part` name and its draw function.
@@ -19,11 +19,18 @@ pub(crate) const TIMELINE_PARTS: &[Part] =
 /// The parts that are drawn on mount, because the page writes to some of them until then. All other parts are in
 /// [`crate::live::chunks`].
 pub(crate) const STATUS_PARTS: &[Part] =
-    &[("now", transport::render_status_line), ("heard", render_live_region), ("alarm", render_violation_alert)];
+    &[("now", status::render_status_line), ("heard", render_live_region), ("alarm", render_violation_alert)];
 
-/// Draws the screen reader's live region: the run's announcement and the latest notice.
+/// Draws the screen reader's live region: the run's announcement, the latest notice and, once playback has stopped,
+/// what the reader's change has done.
 pub(crate) fn render_live_region(state: &LabState) -> Markup {
-    html! { p { (state.feedback.announcement.get()) } p { (state.feedback.notice.get()) } }
+    let is_still = !state.playback.playing.get();
+    let effect = is_still.then(|| state.snapshot.track()).and_then(|()| state.effect());
+    html! {
+        p { (state.feedback.announcement.get()) }
+        p { (state.feedback.notice.get()) }
+        p { @if let Some(effect) = effect { (effect.sentence) } }
+    }
 }
 
 /// Draws the invariant violation that a screen reader announces at once.

@@ -140,9 +140,9 @@ impl ChallengeAttempt {
             return Some("The solution is playing. Start again to take over.".to_owned());
         }
         (action.is_fault() && count_reader_faults(run) >= budget).then(|| match budget {
-            0 => "This challenge is to be passed with nothing broken.".to_owned(),
-            1 => "The one fault that you may use is used. Go back in time, or start again.".to_owned(),
-            n => format!("All {n} faults that you may use are used. Go back in time, or start again."),
+            0 => "This challenge allows no faults.".to_owned(),
+            1 => "You’ve used your one fault. Rewind, or start again.".to_owned(),
+            n => format!("You’ve used all {n} faults. Rewind, or start again."),
         })
     }
 }

@@ -6,13 +6,17 @@
 use core::cell::{Cell, RefCell};
 use std::sync::Arc;
 
+use labs::Stake;
 use model::chart::{LatencyHistogram, WindowCounts};
-use model::view::{EventView, RunOverview, ServerRequests};
+use model::view::EventView;
 use model::{Outcome, View};
-use reactive_graph::prelude::*;
+use pictures::snapshot::{Snapshot, SnapshotRequest};
+use pictures::type_map::TypeMap;
 use reactive_graph::signal::ArcRwSignal;
 use registry::{Run, Scenario};
 use sim::{Span, Time};
+
+use super::story_figures::{StoryFigure, story_figures};
 
 /// Two runs at one moment.
 #[derive(Clone, Debug)]
@@ -32,12 +36,8 @@ pub struct ComparedRuns {
 pub struct ComparedRun {
     /// The display name.
     pub name: String,
-    /// The current moment.
-    pub view: View,
-    /// The requests at each server.
-    pub(crate) server_requests: Vec<ServerRequests>,
-    /// The whole run so far.
-    pub(crate) overview: Arc<RunOverview>,
+    /// The run at the current moment.
+    pub snapshot: Arc<Snapshot>,
     /// The results so far.
     pub(crate) summary: RunSummary,
 }
@@ -45,6 +45,8 @@ pub struct ComparedRun {
 /// A run's results at its cursor.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) enum RunSummary {
+    /// The story's figures, if it has any.
+    Figures(Vec<StoryFigure>),
     /// Request outcomes in the last second, for runs with metrics.
     RequestOutcomes {
         /// The number of requests started.
@@ -74,13 +76,29 @@ pub struct Divergence {
     pub texts: [Option<String>; 2],
 }
 
+/// The run that the main run is compared with, and what its picture needs.
+pub(crate) struct SecondRun {
+    name: String,
+    pub(crate) run: RefCell<Run>,
+    pub(crate) scenario: RefCell<Scenario>,
+    /// See [`pictures::facts::LabFacts::memory`].
+    pub(crate) memory: TypeMap,
+}
+
+impl SecondRun {
+    pub(super) fn new(name: String, run: Run) -> Self {
+        Self { name, scenario: RefCell::new(run.scenario()), run: RefCell::new(run), memory: TypeMap::default() }
+    }
+}
+
 /// The second run, if there is one.
 #[derive(Default)]
 pub struct Comparison {
-    pub(super) run: RefCell<Option<Run>>,
-    pub(super) name: RefCell<String>,
+    pub(crate) second: RefCell<Option<SecondRun>>,
     /// The scenario before the last change of settings.
     pub(super) previous_scenario: RefCell<Option<Scenario>>,
+    /// The scenario before the reader began to change its settings, while that is the last thing that they did.
+    pub(super) before_settings: RefCell<Option<Scenario>>,
     /// The time up to which the runs are known to be identical.
     identical_until: Cell<Time>,
     divergence: RefCell<Option<Divergence>>,
@@ -102,43 +120,41 @@ impl Comparison {
 
     /// Seeks the second run to `now`. Returns whether it had an event since `before`.
     pub(crate) fn seek_with_main_run(&self, now: Time, before: Time) -> bool {
-        let mut run = self.run.borrow_mut();
-        let Some(run) = run.as_mut() else { return false };
+        let second = self.second.borrow();
+        let Some(mut run) = second.as_ref().map(|second| second.run.borrow_mut()) else { return false };
         run.seek(now);
         run.previous_event_time().is_some_and(|at| at >= before)
     }
 
-    /// Recomputes `runs`.
-    pub(super) fn refresh(&self, first: &Run, story: &Arc<RunOverview>, name: String) {
-        let mut second = self.run.borrow_mut();
-        let Some(second) = second.as_mut() else {
-            if self.runs.with_untracked(Option::is_some) {
-                self.runs.set(None);
-            }
-            return;
-        };
-        let now = first.cursor_time();
-        let frontier = first.simulated_until();
-        if second.simulated_until() < frontier {
-            second.seek(frontier);
+    /// Returns both runs at the main run's moment, if there are two.
+    pub(super) fn pair_with(
+        &self,
+        first: &Run,
+        snapshot: Arc<Snapshot>,
+        name: String,
+        stake: &Stake,
+    ) -> Option<ComparedRuns> {
+        let second = self.second.borrow();
+        let (second, frontier) = (second.as_ref()?, first.simulated_until());
+        let mut run = second.run.borrow_mut();
+        if run.simulated_until() < frontier {
+            run.seek(frontier);
         }
-        second.seek(now);
-        self.search_for_divergence(first, second);
-        let side = |run: &Run, name: String, story: Arc<RunOverview>| {
-            let view = run.view();
-            let stands = RunSummary::of(run, &view);
-            ComparedRun { name, view, server_requests: run.server_requests(), overview: story, summary: stands }
+        run.seek(first.cursor_time());
+        self.search_for_divergence(first, &run);
+        let mut other = Snapshot::of(&run, SnapshotRequest::default(), None);
+        other.apply_stake(stake);
+        let side = |run: &Run, name, snapshot: Arc<Snapshot>| ComparedRun {
+            name,
+            summary: RunSummary::of(run, &snapshot.view, stake),
+            snapshot,
         };
-        let pair = ComparedRuns {
-            runs: [
-                side(first, name, Arc::clone(story)),
-                side(second, self.name.borrow().clone(), Arc::new(second.overview())),
-            ],
+        Some(ComparedRuns {
+            runs: [side(first, name, snapshot), side(&run, second.name.clone(), Arc::new(other))],
             divergence: self.divergence.borrow().clone(),
             compared_until: self.identical_until.get(),
-            end: first.end_time().max(second.end_time()),
-        };
-        self.runs.set(Some(Arc::new(pair)));
+            end: first.end_time().max(run.end_time()),
+        })
     }
 
     /// Continues the search for the first difference, as far as both runs are simulated.
@@ -174,8 +190,11 @@ fn first_divergence(a: &[EventView], b: &[EventView]) -> Option<Divergence> {
 }
 
 impl RunSummary {
-    fn of(run: &Run, view: &View) -> Self {
-        let now = run.cursor_time();
+    fn of(run: &Run, view: &View, stake: &Stake) -> Self {
+        let (now, figures) = (run.cursor_time(), story_figures(run, stake));
+        if !figures.is_empty() {
+            return Self::Figures(figures);
+        }
         if let Some(measures) = run.metrics() {
             return Self::from_request_windows(measures.windows_between(now - Span::from_secs(1), now));
         }

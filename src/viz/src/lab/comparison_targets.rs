@@ -8,6 +8,7 @@ use pictures::timeline::runs::branch_letter;
 use reactive_graph::prelude::*;
 use registry::Scenario;
 
+use super::comparison::SecondRun;
 use super::state::LabState;
 
 /// A run that the main run can be compared with.
@@ -21,6 +22,8 @@ pub struct ComparisonCandidate {
 /// Identifies a run to compare with.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum ComparisonTarget {
+    /// The run without the reader's latest change.
+    Baseline,
     /// Another branch.
     Branch(usize),
     /// The run before the last change of settings.
@@ -53,15 +56,20 @@ impl LabState {
 
     /// Recomputes the comparison, if there is one.
     pub(crate) fn refresh_comparison(&self) {
-        let story = self.snapshot.with_untracked(|s| Arc::clone(&s.overview));
-        let name = self.run_name();
-        self.with_run(|run| self.comparison.refresh(run, &story, name));
+        let (snapshot, name) = (self.snapshot.get_untracked(), self.run_name());
+        let pair = self.with_run(|run| self.comparison.pair_with(run, snapshot, name, &self.lesson_text.stake));
+        if pair.is_some() || self.comparison.runs.with_untracked(Option::is_some) {
+            self.comparison.runs.set(pair.map(Arc::new));
+        }
     }
 
     /// Returns all runs that this one can be compared with.
     pub fn comparison_candidates(&self) -> Vec<ComparisonCandidate> {
         let scenario = self.scenario.scenario();
         let mut all = self.other_branch_candidates();
+        all.extend(
+            self.baseline_scenario().map(|(name, _)| ComparisonCandidate { name, target: ComparisonTarget::Baseline }),
+        );
         let seeded = |text: &str, seed: u64| [text, "seed ", &seed.to_string()].concat();
         if let Some(before) = &*self.comparison.previous_scenario.borrow() {
             let name = if before.seed == scenario.seed {
@@ -108,6 +116,7 @@ impl LabState {
                 run.seek(now);
                 other
             }),
+            ComparisonTarget::Baseline => self.baseline_scenario()?.1,
             ComparisonTarget::Before => self.comparison.previous_scenario.borrow().clone()?,
             ComparisonTarget::Own => Scenario { script: scenario.script, ..self.lab().scenario.clone() },
             ComparisonTarget::Seed => Scenario { seed: scenario.seed.wrapping_add(1), ..scenario },
@@ -119,25 +128,25 @@ impl LabState {
         })
     }
 
-    /// Starts comparing the run with a candidate.
-    pub fn start_comparison(&self, candidate: &ComparisonCandidate) {
-        let beside = &self.comparison;
-        let started = self.target_scenario(&candidate.target).map(|scenario| scenario.start());
+    /// Starts comparing the run with one of its candidates.
+    pub fn compare_with(&self, target: &ComparisonTarget) {
+        let candidate = self.comparison_candidates().into_iter().find(|candidate| candidate.target == *target);
+        let started = candidate
+            .and_then(|it| Some(self.target_scenario(target)?.start().map(|run| SecondRun::new(it.name, run))));
         match started {
-            Some(Ok(run)) => {
-                *beside.run.borrow_mut() = Some(run);
-                *beside.name.borrow_mut() = candidate.name.clone();
-                beside.invalidate();
+            Some(Ok(second)) => {
+                self.comparison.second.replace(Some(second));
+                self.comparison.invalidate();
             }
             Some(Err(problem)) => self.feedback.notice.set(problem.to_string()),
-            None => self.feedback.notice.set("That run can't be had any more.".to_owned()),
+            None => self.feedback.notice.set("That run is no longer available.".to_owned()),
         }
         self.refresh();
     }
 
     /// Drops the second run.
     pub fn end_comparison(&self) {
-        *self.comparison.run.borrow_mut() = None;
+        self.comparison.second.take();
         self.refresh();
     }
 }

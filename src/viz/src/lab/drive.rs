@@ -12,14 +12,12 @@ use registry::{Run, Scenario};
 use sim::{Action, Initiator, ProcessId, Span, Time};
 
 use super::attempt::{ChallengeAttempt, without_reader_actions};
+use super::counterfactual::have_same_actions;
 use super::sheet::snapshot_request;
 use super::state::LabState;
 
 /// While nothing happens, the timeline's lanes may lag by `1 / LANES_LAG_DIVISOR` of the run: a few pixels.
 const LANES_LAG_DIVISOR: u64 = 128;
-
-/// The notice after a change replays the run. The new run's events are described after it.
-pub(crate) const REPLAYED_NOTICE: &str = "Replayed.";
 
 /// The reader's run and their progress in the challenge, while another run is shown.
 pub struct SetAsideRun {
@@ -80,6 +78,9 @@ impl LabState {
         self.is_lesson_run.set(self.hooks.get().is_some_and(|rest| (rest.is_lesson_run)(self)));
         self.playback.experiment_outcome.take();
         self.comparison.invalidate();
+        if let Some(rest) = self.hooks.get() {
+            (rest.record_changes)(self);
+        }
         self.scenario_changed.notify();
     }
 
@@ -286,7 +287,7 @@ impl LabState {
         self.clear_scheduled_stop();
         self.playback.playing.set(false);
         self.challenge.attempt.set(ChallengeAttempt::new(self.challenge()));
-        self.swap_in_run(self.lab().start(), at);
+        self.swap_in_run(self.lab().start(), at, None);
     }
 
     /// Seeks in the lesson's original run, which the text describes. Saves the reader's run for comparison.
@@ -316,7 +317,7 @@ impl LabState {
     /// Replaces the run and its branches with a run of this scenario, and seeks to `at`.
     pub(crate) fn restart_scenario_at(&self, scenario: &Scenario, at: Time) {
         match scenario.start() {
-            Ok(run) => _ = self.swap_in_run(run, at),
+            Ok(run) => _ = self.swap_in_run(run, at, None),
             Err(problem) => self.feedback.notice.set(problem.to_string()),
         }
     }
@@ -324,11 +325,14 @@ impl LabState {
     /// Runs another scenario up to the current time. Saves the old scenario for comparison.
     pub fn replay_with(&self, scenario: &Scenario) {
         let (at, old) = (self.now(), self.scenario.scenario());
-        self.restart_scenario_at(scenario, at);
-        self.comparison.remember_previous_scenario(old);
-        if at > Time::ZERO && !self.playback.playing.get_untracked() {
-            self.feedback.notice.set(REPLAYED_NOTICE.to_owned());
+        // A slider goes through many values, and all of them are one change.
+        let before_settings =
+            self.comparison.before_settings.borrow().clone().filter(|before| have_same_actions(before, &old));
+        match scenario.start() {
+            Ok(run) => _ = self.swap_in_run(run, at, Some(before_settings.unwrap_or_else(|| old.clone()))),
+            Err(problem) => self.feedback.notice.set(problem.to_string()),
         }
+        self.comparison.remember_previous_scenario(old);
         if let Some(challenge) = self.challenge() {
             let fixed_part = |scenario| challenge.apply_settings(&without_reader_actions(scenario));
             let is_lessons_run = fixed_part(scenario) == fixed_part(&self.lab().scenario);
@@ -336,7 +340,7 @@ impl LabState {
             let attempt = ChallengeAttempt::new(Some(challenge)).with_hints_shown(hints_shown);
             self.challenge.attempt.set(if is_lessons_run { attempt } else { attempt.without_goal_checks() });
             if !is_lessons_run {
-                let when = "Replayed with your change. Explore freely: the challenge is off until you start again.";
+                let when = "With this change, the challenge is off until you start again. Explore freely.";
                 self.feedback.notice.set(when.to_owned());
             } else if !challenge.settings.is_empty() {
                 self.check_challenge();
@@ -372,7 +376,7 @@ impl LabState {
         self.playback.playing.set(false);
         let attempt = self.challenge.attempt.get_untracked();
         self.challenge.attempt.set(attempt.clone().without_goal_checks());
-        SetAsideRun { run: self.swap_in_run(run, at), attempt }
+        SetAsideRun { run: self.swap_in_run(run, at, None), attempt }
     }
 
     /// Brings back what [`show_other_run`](Self::show_other_run) replaced, with its branches.
@@ -382,9 +386,10 @@ impl LabState {
         self.challenge.attempt.set(attempt);
     }
 
-    /// Returns the old run.
-    fn swap_in_run(&self, mut run: Run, at: Time) -> Run {
+    /// Returns the old run. `before_settings` is given if the new one differs from it by the reader's settings.
+    fn swap_in_run(&self, mut run: Run, at: Time, before_settings: Option<Scenario>) -> Run {
         run.seek(at);
+        self.comparison.before_settings.replace(before_settings);
         self.cut_tools.picked_sides.set(None);
         self.focus.zoomed_span.set(None);
         self.focus.why_event.set(None);

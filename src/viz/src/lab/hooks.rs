@@ -4,16 +4,22 @@
 use labs::LessonSentence;
 use model::headline::Headline;
 use pictures::people::with_client_names;
+use pictures::words::process_names;
+use reactive_graph::prelude::*;
 use sim::{EventId, Time};
 
+use super::counterfactual::Effect;
 use super::explain::event_for_sentence;
-use super::state::{Announce, ControlHooks, LabState};
+use super::state::{Announce, ControlHooks, EffectSummary, LabState};
 
 impl ControlHooks {
     /// Returns the full table. The announcer is passed in because it belongs to a higher layer.
     pub(crate) const fn with_announcer(tell: Announce) -> Self {
         Self {
             is_lesson_run: is_lesson_scenario,
+            accepts_faults: |state| state.refusal_of_faults().is_none(),
+            record_changes: LabState::record_changes,
+            effect: summarize_effect,
             after_update: on_snapshot_change,
             headline,
             event_to_explain: event_for_sentence,
@@ -32,9 +38,35 @@ impl LabState {
         )
     }
 
+    /// Like [`Self::in_lesson_terms`], for a caller that doesn't have the names at hand.
+    pub fn retell(&self, text: &str) -> String {
+        self.in_lesson_terms(text, &self.snapshot.with_untracked(|snapshot| process_names(&snapshot.view)))
+    }
+
+    /// Returns the one name that readers know an invariant by.
+    pub fn promise_name(&self, invariant: &str) -> String {
+        self.in_lesson_terms(&["“", invariant, "”"].concat(), &[]).replace(['“', '”'], "")
+    }
+
+    /// Returns the names of all processes, by id, with the story's names for its people.
+    pub fn story_names(&self) -> Vec<String> {
+        let mut names = self.snapshot.with_untracked(|snapshot| process_names(&snapshot.view));
+        for (id, person) in &self.lesson_text.stake.people.names {
+            if let Some(name) = names.get_mut(id.index()) {
+                name.clone_from(person);
+            }
+        }
+        names
+    }
+
     /// Returns what had just happened at a moment, and why; `None` until the hooks have loaded.
     pub(crate) fn headline(&self, at: Time) -> Option<Headline> {
         self.hooks.get().and_then(|rest| (rest.headline)(self, at))
+    }
+
+    /// Returns what the reader's latest change has done; `None` until the hooks have loaded.
+    pub(crate) fn effect(&self) -> Option<EffectSummary> {
+        self.hooks.get().and_then(|rest| (rest.effect)(self))
     }
 
     /// Returns the event that "Why?" explains, for a lesson's sentence or else the run's headline.
@@ -51,6 +83,12 @@ pub(crate) fn is_lesson_scenario(state: &LabState) -> bool {
 /// Returns the run's headline at a moment, at the lab's own pace.
 pub(crate) fn headline(state: &LabState, at: Time) -> Option<Headline> {
     state.with_run(|run| run.paced_headline_at(at, state.lab().slowdown.into()))
+}
+
+fn summarize_effect(state: &LabState) -> Option<EffectSummary> {
+    let Effect { finding, sentence, action_events, broken_invariants, event_to_explain } = state.compute_effect()?;
+    let (sentence, has_mattered) = (state.retell(&sentence), finding.is_ok());
+    Some(EffectSummary { sentence, has_mattered, action_events, broken_invariants, event_to_explain })
 }
 
 fn on_snapshot_change(state: &LabState, is_due: bool) {

@@ -30,6 +30,23 @@ struct ButtonState {
     is_pressed: Option<bool>,
 }
 
+/// The kinds of action that a lab would accept now.
+#[derive(Clone, Copy)]
+struct Accepted {
+    faults: bool,
+    /// Requests and repairs.
+    others: bool,
+}
+
+impl Accepted {
+    /// Challenges come with the chunk `controls`, so until then only the end of the run refuses anything.
+    fn of(state: &LabState) -> Self {
+        state.challenge.attempt.track();
+        let others = state.snapshot.with(|snapshot| snapshot.view.at < snapshot.end);
+        Self { faults: others && state.hooks.get().is_none_or(|hooks| (hooks.accepts_faults)(state)), others }
+    }
+}
+
 /// Marks the figure as `data-awake` once its lab has been played or touched.
 /// The styles hold back most controls until then.
 pub(crate) fn wake_when_touched(figure: &HtmlElement, state: &Rc<LabState>) -> ImmediateEffect {
@@ -54,14 +71,16 @@ pub(crate) fn sync_buttons(root: &HtmlElement, state: &Rc<LabState>) -> [Immedia
     };
     let buttons: Vec<_> =
         find_prerendered_buttons(root, "[data-do], select[data-on]").into_iter().map(button).collect();
-    let held = SendWrapper::new((buttons, Rc::new(RenderTask::default()), Rc::clone(state)));
+    let held = SendWrapper::new((root.clone(), buttons, Rc::new(RenderTask::default()), Rc::clone(state)));
     let standings = ImmediateEffect::new(move || {
-        let (buttons, turn, state) = &*held;
+        let (root, buttons, turn, state) = &*held;
         if scheduler::defer_if_playing(state, turn) {
             return;
         }
+        let accepted = Accepted::of(state);
+        set_boolean_attribute(root, "data-no-faults", !accepted.faults);
         for button in buttons {
-            let standing = button_state(state, button);
+            let standing = button_state(state, button, accepted);
             // Most buttons haven't changed, and reading that from the DOM would be slower.
             if button.last_state.replace(Some(standing)) != Some(standing) {
                 apply_button_state(&button.el, standing);
@@ -113,17 +132,20 @@ fn apply_button_state(button: &Element, standing: ButtonState) {
     }
 }
 
-fn button_state(state: &LabState, button: &Button) -> ButtonState {
+fn button_state(state: &LabState, button: &Button, accepted: Accepted) -> ButtonState {
     let can = |on| ButtonState { is_enabled: on, is_pressed: None };
     let switch = |pressed| ButtonState { is_enabled: true, is_pressed: Some(pressed) };
     match &*button.command_name {
         "play" => switch(state.playback.playing.get()),
-        "cut" => switch(state.cut_tools.picked_sides.with(Option::is_some)),
+        "cut" => {
+            let is_picking = state.cut_tools.picked_sides.with(Option::is_some);
+            ButtonState { is_enabled: accepted.faults || is_picking, is_pressed: Some(is_picking) }
+        }
         "open" => switch(attribute(&button.el, "data-tab").parse().is_ok_and(|sheet| state.shows_sheet(sheet))),
-        "heal" => can(state.snapshot.with(|s| s.view.has_cut_link())),
-        "isolate-leader" => can(state.snapshot.with(|s| !s.view.has_cut_link())),
+        "heal" => can(accepted.others && state.snapshot.with(|s| s.view.has_cut_link())),
+        "isolate-leader" => can(accepted.faults && state.snapshot.with(|s| !s.view.has_cut_link())),
         "first-cut" => can(state.snapshot.with(|_| state.invites_cut())),
-        "write" | "read" => can(state.snapshot.with(|s| !s.view.clients.is_empty())),
+        "write" | "read" => can(accepted.others && state.snapshot.with(|s| !s.view.clients.is_empty())),
         "hint" => can(state.challenge.attempt.with(|t| t.has_hints_left(state.challenge()) && t.solution.is_none())),
         _ => can(true),
     }

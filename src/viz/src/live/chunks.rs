@@ -112,6 +112,7 @@ pub(crate) fn missing_chunks(state: &LabState, command: &Command) -> Option<Stri
         Command::Tool(_) => Vec::new(),
         Command::OpenMenu(..) => vec!["menus"],
         Command::Details(DetailsCommand::ShowSheet(sheet) | DetailsCommand::ToggleSheet(sheet)) => to_show(*sheet),
+        Command::Details(DetailsCommand::CompareWithBaseline) => to_show(Sheet::Compare),
         Command::Attack(_) => to_show(Sheet::Attack),
         Command::Details(DetailsCommand::Toggle) => to_show(state.details.default_sheet.get()),
         Command::Details(_) => vec!["details"],

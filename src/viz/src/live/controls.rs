@@ -13,7 +13,7 @@ use crate::dom::sight;
 use crate::figure::command::{Command, DetailsCommand};
 use crate::figure::handle::LabHandle;
 use crate::figure::parts::Part;
-use crate::figure::{timeline, transport};
+use crate::figure::{status, timeline};
 use crate::lab::state::{ControlHooks, LabState};
 use crate::live::chunks::{self, ControlsChunk, DRAWING_PARTS, SCENE_PARTS, Subscriptions};
 use crate::live::input::{lasso, moves};
@@ -50,7 +50,7 @@ pub fn install_chunk() -> &'static ControlsChunk {
     &CHUNK
 }
 
-/// The time per frame for minimizing a challenge's solution, in real ms.
+/// The time per frame for simulating other runs, such as a baseline that has to catch up, in real ms.
 const SEARCH_MS: f64 = 6.0;
 
 /// Runs the nth query or draws the nth part, only to make the browser compile it.
@@ -60,7 +60,7 @@ fn precompile_step(state: &LabState, nth: usize) -> bool {
         |state| drop(crate::lab::hooks::headline(state, state.with_run(|run| run.cursor_time()))),
         |state| drop(state.full_snapshot()),
         |state| drop(state.challenge.encoded.as_ref().map(labs::EncodedChallenge::decode)),
-        |state| drop(transport::render_status_line(state)),
+        |state| drop(status::render_status_line(state)),
         |state| drop(state.with_run(|run| run.scenario())),
     ];
     match nth.checked_sub(WARM_UP_QUERIES.len()) {
@@ -149,6 +149,7 @@ fn on_frame(handle: &LabHandle, awake: bool) -> bool {
     menus::follow_target(handle);
     let began = now_ms();
     let is_gliding = state.glide(began, awake);
+    let is_behind = awake && state.advance_baseline(|| now_ms() - began >= SEARCH_MS);
     // Minimize even while off screen, because the result is shown in the text.
-    state.continue_minimizing(|| now_ms() - began >= SEARCH_MS) || is_gliding
+    state.continue_minimizing(|| now_ms() - began >= SEARCH_MS) || is_gliding || is_behind
 }

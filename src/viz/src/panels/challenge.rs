@@ -2,6 +2,7 @@
 //! the reader's own lab. Once it is passed, the minimal actions that pass it are listed.
 
 use check::{Finding, GoalProgress, GoalState, Meter, Unit};
+use labs::Challenge;
 use maud::{Markup, html};
 use model::scenario::Scheduled;
 use pictures::number::Coord;
@@ -11,47 +12,70 @@ use reactive_graph::prelude::*;
 use crate::dom::icon;
 use crate::figure::narration::render_narration;
 use crate::figure::parts::Part;
-use crate::figure::transport::render_failure_verdict;
+use crate::figure::status::render_failure_verdict;
 use crate::lab::state::LabState;
 
-/// Draws the line above the picture: the first goal that isn't met, how many faults are left, and what has to be kept
-/// meanwhile. Beside the challenge's own list of goals, the styles show only the score.
+/// Draws the lines above the picture: every goal and every rule, and how many faults are left. Beside the challenge's
+/// own list of goals, the styles show only the score.
 pub(crate) fn render_progress_line(state: &LabState) -> Markup {
-    let (trial, Some(challenge)) = (state.challenge.attempt.get(), state.challenge()) else { return html! {} };
-    let standing = trial.progress.as_ref().map_or(&[][..], GoalProgress::goals);
-    let all = || challenge.goals.iter().zip(standing);
-    let to_reach = || all().filter(|(_, (mark, _))| matches!(mark, GoalState::Open | GoalState::Reached(_)));
-    let lost = all().find(|(_, (mark, _))| matches!(mark, GoalState::Lost(_)));
-    let open = to_reach().enumerate().find(|(_, (_, (mark, _)))| *mark == GoalState::Open);
-    let kept: Vec<_> = all().filter(|(_, (mark, _))| *mark == GoalState::Kept).map(|(goal, _)| &goal.text).collect();
-    let left = challenge.fault_budget.saturating_sub(trial.faults_used);
+    let (attempt, Some(challenge)) = (state.challenge.attempt.get(), state.challenge()) else { return html! {} };
+    let Some(progress) = &attempt.progress else {
+        return html! { b { "Your own setup. Start again to try the challenge." } };
+    };
+    let left = (challenge.fault_budget > 0).then(|| challenge.fault_budget.saturating_sub(attempt.faults_used));
+    let passed = if attempt.shows_solution { " Every goal is reached" } else { " Challenge passed" };
+    render_standing(challenge, progress, left, passed, &|finding| goal_progress_text(state, finding))
+}
+
+/// Draws the same lines for a challenge that nobody has begun.
+#[cfg(feature = "ssr")]
+pub(crate) fn render_initial_line(challenge: &Challenge) -> Markup {
+    let progress = GoalProgress::new(challenge.goals.iter().map(|named| &named.goal));
+    render_standing(challenge, &progress, Some(challenge.fault_budget).filter(|left| *left > 0), "", &|_| String::new())
+}
+
+fn render_standing(
+    challenge: &Challenge,
+    progress: &GoalProgress,
+    faults_left: Option<u32>,
+    passed: &str,
+    describe: &dyn Fn(&Finding) -> String,
+) -> Markup {
+    let all =
+        challenge.goals.iter().zip(progress.goals()).map(|(goal, (state, finding))| (&goal.text, *state, finding));
+    let (goals, rules): (Vec<_>, Vec<_>) =
+        all.partition(|(_, state, _)| matches!(state, GoalState::Open | GoalState::Reached(_)));
+    let next = goals.iter().position(|(_, state, _)| *state == GoalState::Open).filter(|_| !progress.is_lost());
+    let reached = goals.iter().filter(|(_, state, _)| *state != GoalState::Open).count();
+    let is_passed = reached == goals.len() && !progress.is_lost() && !passed.is_empty();
     html! {
-        @if let Some((goal, _)) = lost {
-            b { "Rule" } " " span.trial-goal { (words::render_caption(&goal.text)) } " " span.trial-note.is-broken { "broken in this run" }
-        } @else if let Some((nth, (goal, (_, finding)))) = open {
+        @if let Some(left) = faults_left { span.trial-left { @if left == 1 { "1 fault left" } @else { (left) " faults left" } } }
+        @if is_passed {
+            b { (icon::icon("ok")) (passed) }
+        } @else {
             span.trial-score {
                 b { "Challenge" } " "
-                @match to_reach().count() {
-                    1 => "Goal not reached yet",
-                    count => { (to_reach().filter(|(_, (mark, _))| *mark != GoalState::Open).count()) " of " (count) " goals reached" }
+                @if progress.is_lost() { span.is-broken { "A rule is broken in this run" } } @else {
+                    @if goals.len() == 1 { "Goal not reached yet" } @else { (reached) " of " (goals.len()) " goals reached" }
+                    @if !rules.is_empty() { ", no rule broken" }
                 }
-                @if !kept.is_empty() { ", no rule broken" }
             }
-            span.trial-goal {
-                b { "Goal" @if to_reach().count() > 1 { " " (nth + 1) " of " (to_reach().count()) } } " " (words::render_caption(&goal.text))
-                " " span.trial-note { @if let Some(finding) = finding { (goal_progress_text(state, finding)) } }
+        }
+        @for (nth, (text, state, finding)) in goals.iter().enumerate() {
+            span.trial-goal.is-reached[*state != GoalState::Open] {
+                @if !is_passed { b { "Goal" @if goals.len() > 1 { " " (nth + 1) } } }
+                " " (words::render_caption(text)) " "
+                span.trial-note {
+                    @if *state != GoalState::Open && !is_passed { "reached" }
+                    @if let Some(finding) = finding.as_ref().filter(|_| next == Some(nth)) { (describe(finding)) }
+                }
             }
-        } @else if standing.is_empty() {
-            b { "Your own setup. Start again to try the challenge." }
-        } @else {
-            b { (icon::icon("ok")) @if trial.shows_solution { " Every goal is reached" } @else { " Challenge passed" } }
         }
-        @if challenge.fault_budget > 0 && trial.is_checking_goals() { span.trial-left { @if left == 1 { "1 fault left" } @else { (left) " faults left" } } }
-        @if lost.is_none() && open.is_none() {
-            span.trial-kept.is-reached { @for (nth, (goal, _)) in to_reach().enumerate() { @if nth > 0 { " · " } (words::render_caption(&goal.text)) } }
-        }
-        @if lost.is_none() && open.is_some() && !kept.is_empty() {
-            span.trial-kept { b { @if kept.len() > 1 { "Rules" } @else { "Rule" } } @for (nth, text) in kept.iter().enumerate() { (if nth > 0 { " · " } else { " " }) (words::render_caption(text)) } }
+        @for (text, state, _) in rules.iter().filter(|_| !is_passed) {
+            span.trial-kept {
+                b { "Rule" } " " (words::render_caption(text))
+                @if matches!(state, GoalState::Lost(_)) { " " span.trial-note.is-broken { "broken in this run" } }
+            }
         }
     }
 }

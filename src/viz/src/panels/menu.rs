@@ -8,20 +8,20 @@ pub(crate) mod placement;
 use core::cell::{Cell, RefCell};
 
 use maud::{Markup, html};
-use model::view::Status;
 use model::view::scene::Move;
 use pictures::snapshot::Selection;
 use pictures::stage::layout_of;
 use pictures::words;
 use reactive_graph::prelude::*;
 use reactive_graph::signal::ArcRwSignal;
-use sim::MsgId;
+use sim::{Action, MsgId};
 use web_sys::Element;
 
 use crate::dom::events::{number_attribute, process_id_attribute};
 use crate::dom::icon::icon;
 use crate::dom::page::focus_without_scrolling;
 use crate::figure::handle::LabHandle;
+use crate::lab::offers::Offer;
 use crate::lab::state::LabState;
 
 /// Matches the elements of the stage that have a menu.
@@ -135,24 +135,22 @@ pub(crate) fn render_short_menu(state: &LabState) -> Markup {
         Some(Selection::Message(_)) => "Message".to_owned(),
         _ => return html! {},
     };
-    let server = state
-        .selected_process()
-        .and_then(|id| state.snapshot.with(|snapshot| snapshot.node(id).map(|node| node.status)));
-    // Runs with a calendar model only machine failures, not links.
-    let can_be_cut_off = state.snapshot.with_untracked(|snapshot| snapshot.view.calendar.is_none());
+    let server = state.selected_process().filter(|id| state.snapshot.with(|snapshot| snapshot.node(*id).is_some()));
+    let offers = server.map(|id| state.offers_for_server(id)).unwrap_or_default();
     let act = |command: &str, label: &str| html! { button.btn type="button" data-do=(command) { (label) } };
     html! {
         div.chosen role="group" aria-label=(name) {
             p.menu-title aria-hidden="true" { i translate=[state.selected_process().map(|_| "no")] { (name) } }
-            @match server {
-                Some(Status::Up) => { (act("crash", "Crash")) (act("pause", "Pause")) },
-                Some(Status::Paused) => { (act("crash", "Crash")) (act("resume", "Resume")) },
-                Some(Status::Down) => (act("restart", "Restart")),
-                None => {},
-            }
-            @if let Some(id) = state.selected_process().filter(|_| server.is_some() && can_be_cut_off) {
-                @if state.is_cut_off(id) { button.btn type="button" data-do="reconnect" data-process=(id.0) { "Reconnect" } }
-                @else { (act("isolate", "Cut off")) }
+            @if let Some(why) = server.and_then(|_| state.refusal_of_faults()) { p.menu-not { (why) } }
+            @for offer in offers {
+                @match offer {
+                    Offer::Crash => (act("crash", "Crash")),
+                    Offer::Restart => (act("restart", "Restart")),
+                    Offer::Pause => (act("pause", "Pause")),
+                    Offer::Resume => (act("resume", "Resume")),
+                    Offer::CutOff => (act("isolate", "Cut off")),
+                    Offer::Reconnect => button.btn type="button" data-do="reconnect" data-process=[server.map(|id| id.0)] { "Reconnect" },
+                }
             }
             @for (nth, it) in moves_of_selection(state).iter().enumerate() { button.btn type="button" data-do="move" data-nth=(nth) { (it.label) } }
             button.btn type="button" data-do="menu" { @if server.is_some() { "More…" } @else { "Actions…" } }
@@ -167,5 +165,7 @@ pub(crate) fn moves_of_selection(state: &LabState) -> Vec<Move> {
     let Some(id) = state.selected_process().filter(|_| state.lesson_text.stake.has_scene()) else {
         return Vec::new();
     };
-    layout_of(&state.facts()).moves_of(id).map(|(it, _)| it.clone()).collect()
+    let is_accepted =
+        |it: &Move| state.refusal_for(&Action::Request { to: it.client.into(), op: it.op.clone() }).is_none();
+    layout_of(&state.facts()).moves_of(id).map(|(it, _)| it.clone()).filter(is_accepted).collect()
 }

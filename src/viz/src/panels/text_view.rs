@@ -44,7 +44,7 @@ pub(crate) fn render_state_description(state: &LabState) -> Markup {
     let sentences = words::describe_view(&snapshot.view, &unused)
         .into_iter()
         .chain(queues::describe_queues(&state.facts(), &unused));
-    html! { @for sentence in sentences { li { (words::render_with_styled_names(&sentence, &names)) } } }
+    html! { @for sentence in sentences { li { (render_narration(state, &sentence, &names)) } } }
 }
 
 /// Lists the latest events, as buttons that go to their moments.
@@ -114,7 +114,7 @@ pub(crate) fn announce_new_events(state: &LabState, old: &Snapshot, new: &Snapsh
     if new.branch == old.branch && (is < was || (is == was && !fresh)) {
         // A lab that pauses itself rewinds a little, to the exact moment.
         if let Some((_, line, _)) = held {
-            state.feedback.announcement.set(line);
+            state.feedback.announcement.set(state.retell(&line));
         }
         return;
     }
@@ -137,7 +137,7 @@ pub(crate) fn announce_new_events(state: &LabState, old: &Snapshot, new: &Snapsh
         }
     };
     if let Some(line) = line {
-        state.feedback.announcement.set(line);
+        state.feedback.announcement.set(state.retell(&line));
     }
 }
 
@@ -149,7 +149,8 @@ fn announce_violation(state: &LabState, old: &Snapshot, new: &Snapshot) {
     if let Some(promise) = new.view.invariants.iter().find(fresh)
         && let Some(breach) = &promise.violation
     {
-        state.feedback.alert.set(["The promise “", promise.name, "” is broken: ", &breach.description, "."].concat());
+        let alert = ["The promise “", promise.name, "” is broken: ", &breach.description, "."].concat();
+        state.feedback.alert.set(state.retell(&alert));
     } else if is_broken(old) && !is_broken(new) {
         state.feedback.alert.set(String::new());
     }

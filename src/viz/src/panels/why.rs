@@ -1,17 +1,18 @@
 //! The short answer to "Why?", under the sentence that it explains. The inspector has the whole chain of causes.
 
 use maud::{Markup, html};
-use model::view::{CauseStep, EventKind};
+use model::view::{EventKind, EventView};
 use pictures::words;
 use reactive_graph::prelude::*;
 use sim::EventId;
 
 use crate::dom::sight;
 use crate::figure::handle::LabHandle;
+use crate::figure::narration::render_narration;
+use crate::lab::short_answer::ShortAnswer;
 use crate::lab::state::LabState;
 
-fn render_cause_item(state: &LabState, step: &CauseStep, names: &[String]) -> Markup {
-    let e = &step.event;
+fn render_cause_item(state: &LabState, e: &EventView, names: &[String]) -> Markup {
     let fault = matches!(e.kind, EventKind::Fault | EventKind::Violation);
     let plain_text = state.in_lesson_terms(&e.text, names);
     let text = words::render_with_styled_names(&plain_text, names);
@@ -30,20 +31,17 @@ pub(crate) fn render_short_answer(state: &LabState) -> Markup {
     let Some(id) = state.focus.why_event.get() else { return html! {} };
     let snapshot = state.snapshot.get();
     let names = &words::process_names(&snapshot.view);
-    // Shown in reverse, so causes come first.
-    let steps = state.with_run(|run| run.short_cause_chain(id));
-    let is_measured = steps.iter().any(CauseStep::is_measurement);
+    let ShortAnswer { events, measurements, conclusion } = state.short_answer(id);
     html! {
         div.why.why-note role="group" aria-label="Why" tabindex="-1" {
             ol {
-                @for step in steps.iter().rev() {
-                    @if is_measured { li { span { (words::render_with_styled_names(&state.in_lesson_terms(&step.event.text, names), names)) } } }
-                    @else { (render_cause_item(state, step, names)) }
-                }
+                @for event in &events { (render_cause_item(state, event, names)) }
+                @for text in &measurements { li { span { (render_narration(state, text, names)) } } }
+                @if let Some(text) = &conclusion { li.is-conclusion { span { (render_narration(state, text, names)) } } }
             }
-            @if steps.is_empty() { p { "That was not caused by anything else in this run." } }
+            @if events.is_empty() && measurements.is_empty() { p { "That was not caused by anything else in this run." } }
             p.why-do {
-                button.btn type="button" data-do="whole-story" data-event=(id.0) { "The whole story" }
+                button.btn type="button" data-do="whole-story" data-event=(events.last().filter(|_| measurements.is_empty()).map_or(id, |event| event.id).0) { "The whole story" }
                 button.btn.is-quiet type="button" data-do="why-enough" { "Close" }
             }
         }

@@ -8,9 +8,9 @@ use pictures::{key, scenes, stage, stakes, words};
 
 use crate::dom::icon::icon;
 use crate::figure::parts::render_live_region;
-use crate::figure::{timeline, transport};
+use crate::figure::{status, timeline};
 use crate::lab::state::LabState;
-use crate::panels::{curves, drawings, share_link, text_view};
+use crate::panels::{challenge, curves, drawings, share_link, text_view};
 use crate::ssr::rows::{
     STAGE_OVERLAY_PART, render_default_controls, render_details_placeholder, render_figure_body, render_live_regions,
     render_playback_row, render_stage, render_wake_button,
@@ -36,7 +36,7 @@ pub(crate) fn render_figure_content(state: &LabState, inserts: LessonMarkup<'_>)
     html! {
         (render_header(lab))
         @if let Some(challenge) = &lab.challenge {
-            p.trial data-part="trial" { b.trial-score { "Challenge" } span.trial-goal { (words::render_caption(&challenge.goal)) } }
+            p.trial data-part="trial" { (challenge::render_initial_line(challenge)) }
         }
         (render_figure_body(state, render_part, inserts.control_row, inserts.model_limitations))
     }
@@ -45,7 +45,7 @@ pub(crate) fn render_figure_content(state: &LabState, inserts: LessonMarkup<'_>)
 /// Draws a part of a lab, by its name.
 pub(crate) fn render_part(state: &LabState, part: &str) -> Markup {
     match part {
-        "now" => transport::render_status_line(state),
+        "now" => status::render_status_line(state),
         "curves" => curves::render_small_charts(state),
         "stage" => stage::draw_stage(&state.facts()),
         "key" => key::render_legend(&state.facts()),
@@ -98,7 +98,7 @@ fn render_home_page_lab(state: &LabState, inserts: LessonMarkup<'_>) -> Markup {
         }
         div.hero-stage {
             (render_stage(state, render_part))
-            div.now { p.now-line data-part="now" { (transport::render_status_line(state)) } div.why-place data-part="why-short" {} }
+            div.now { p.now-line data-part="now" { (status::render_status_line(state)) } div.why-place data-part="why-short" {} }
             @if state.allows_cuts() {
                 div.hero-act.needs-script {
                     button.btn type="button" data-do="heal" disabled { (icon("heal")) "Heal the cut" }

@@ -185,4 +185,13 @@ pub(crate) struct PromiseSpec {
     pub(crate) between: Option<Spanned<[TimeText; 2]>>,
     #[serde(default)]
     pub(crate) requests: Vec<Spanned<ActionSpec>>,
+    pub(crate) fix: Option<FixSpec>,
+}
+
+/// `fix` in a promise.
+#[derive(Debug, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub(crate) struct FixSpec {
+    pub(crate) text: Spanned<String>,
+    pub(crate) settings: Spanned<Vec<Spanned<String>>>,
 }

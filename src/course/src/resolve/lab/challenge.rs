@@ -37,7 +37,7 @@ pub(super) fn resolve(spec: &ChallengeSpec, toml: Snippet<'_>, scope: &LabScope)
         fault_budget: spec.fault_budget,
         hints: spec.hints.clone(),
         solution,
-        settings: spec.settings.iter().filter_map(|setting| split_setting(toml.field(setting))).collect(),
+        settings: spec.settings.iter().filter_map(|setting| settings::split(toml.field(setting))).collect(),
     }
 }
 
@@ -75,11 +75,4 @@ fn resolve_goal(spec: &GoalSpec, toml: Snippet<'_>, scope: &LabScope) -> Option<
     };
     scope.check_processes(goal.predicate(), location);
     Some(NamedGoal { text: spec.text.get_ref().clone(), goal })
-}
-
-fn split_setting(setting: Snippet<'_>) -> Option<(String, String)> {
-    match setting.text.split_once('=') {
-        Some((key, value)) => Some((key.trim().to_owned(), value.trim().to_owned())),
-        None => setting.location.fail("this setting has no value", "write it like \"raft.pre_vote = true\""),
-    }
 }

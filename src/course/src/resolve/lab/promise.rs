@@ -1,6 +1,6 @@
 //! Resolves a lab's `[promise]`: the property that an attack on the lab tries to break.
 
-use attacks::{AttackOptions, DeclaredPromise};
+use attacks::{AttackOptions, DeclaredPromise, Fix};
 use check::hunt::{LabPromise, Promise};
 use labs::{AttackMode, SENTENCE_CHARS_MAX};
 use model::Op;
@@ -11,10 +11,11 @@ use toml::Spanned;
 use super::actions::resolve_action;
 use super::claims::RunNames;
 use super::scope::LabScope;
+use super::settings;
 use crate::parse::attack::parse_fault_group;
 use crate::parse::lab::ParsedLab;
 use crate::parse::spec::action::ActionSpec;
-use crate::parse::spec::lab::PromiseSpec;
+use crate::parse::spec::lab::{FixSpec, PromiseSpec};
 use crate::problem::Namespace;
 use crate::snippet::Snippet;
 
@@ -41,20 +42,40 @@ pub(super) fn resolve_attack(parsed: &ParsedLab<'_>, scenario: &Scenario, scope:
         Some(names) => names.iter().filter_map(|name| parse_fault_group(toml.field(name))).collect(),
         None => AttackOptions::default().faults,
     };
-    let declared = DeclaredPromise { promise, faults, toml: parsed.promise_toml().unwrap_or_default() };
+    let fix = spec.fix.as_ref().map(|fix| resolve_fix(fix, toml, scenario));
+    let declared = DeclaredPromise { promise, faults, fix, toml: parsed.promise_toml().unwrap_or_default() };
     AttackMode::Promise(attacks::encode_message(&declared))
 }
 
-fn resolve_promise(spec: &PromiseSpec, toml: Snippet<'_>, scope: &LabScope) -> Promise {
-    let text = spec.text.get_ref().trim();
+fn resolve_fix(spec: &FixSpec, toml: Snippet<'_>, scenario: &Scenario) -> Fix {
+    let mut fixed = scenario.clone();
+    let resolve = |setting: &Spanned<String>| {
+        let (key, value) = settings::split(toml.field(setting))?;
+        settings::apply(&mut fixed, &key, &value, toml.at(setting)).map(|()| (key, value))
+    };
+    let settings: Vec<_> = spec.settings.get_ref().iter().filter_map(resolve).collect();
+    if fixed == *scenario && settings.len() == spec.settings.get_ref().len() {
+        toml.at(&spec.settings).error("this fix changes nothing", "list the settings that differ from the lab's");
+    }
+    Fix { text: resolve_text(&spec.text, toml, "fix", "say what to do", "Use idempotency keys"), settings }
+}
+
+/// Returns a sentence without its full stop, and reports it if it is empty or too long.
+fn resolve_text(spec: &Spanned<String>, toml: Snippet<'_>, noun: &str, advice: &str, example: &str) -> String {
+    let text = spec.get_ref().trim();
     let length = text.chars().count();
     if !(1..=SENTENCE_CHARS_MAX).contains(&length) {
-        let help = format!("say what is promised in up to {SENTENCE_CHARS_MAX}, such as \"Nobody is charged twice\"");
-        toml.at(&spec.text).error(format!("this promise has {length} characters"), help);
+        let help = format!("{advice} in up to {SENTENCE_CHARS_MAX}, such as \"{example}\"");
+        toml.at(spec).error(format!("this {noun} has {length} characters"), help);
     }
+    text.trim_end_matches('.').to_owned()
+}
+
+fn resolve_promise(spec: &PromiseSpec, toml: Snippet<'_>, scope: &LabScope) -> Promise {
+    let text = resolve_text(&spec.text, toml, "promise", "say what is promised", "Nobody is charged twice");
     let (from, to) = resolve_fault_window(spec, toml, scope.until);
     Promise {
-        text: text.trim_end_matches('.').to_owned(),
+        text,
         invariants: spec.invariants.iter().map(|name| name.get_ref().clone()).collect(),
         consistency: spec.consistency.clone().map(Spanned::into_inner),
         that: spec.that.clone().map(Spanned::into_inner),

@@ -16,6 +16,14 @@ pub(crate) fn apply(scenario: &mut Scenario, key: &str, value: &str, location: L
     dials::set(scenario, key, value).map_err(|error| location.error(error.0, "")).ok()
 }
 
+/// Reads a setting that is written as `KEY = VALUE`.
+pub(super) fn split(setting: Snippet<'_>) -> Option<(String, String)> {
+    match setting.text.split_once('=') {
+        Some((key, value)) => Some((key.trim().to_owned(), value.trim().to_owned())),
+        None => setting.location.fail("this setting has no value", "write it like \"raft.pre_vote = true\""),
+    }
+}
+
 /// Checks writes to live settings. A misspelt one would otherwise be an ordinary write that changes nothing.
 pub(super) fn check_live_writes<'a>(scenario: &Scenario, steps: impl Iterator<Item = (&'a Scheduled, Location<'a>)>) {
     let live_settings = scenario.protocol.live_settings();

@@ -42,6 +42,12 @@ pub(crate) fn resolve(parsed: &ParsedLab<'_>, scenario: &Scenario) -> Stake {
         holdings: resolver.holdings(spec),
         outage_label: spec.standstill.as_ref().map(|text| resolver.standstill(toml.field(text))),
     };
+    // Sentences quote an invariant's name. In a lab that promises it, it has the promise's.
+    if let Some(promise) = &parsed.spec.promise {
+        let quoted = |name: &str| ["“", name.trim().trim_end_matches('.'), "”"].concat();
+        let renamed = promise.invariants.iter().map(|name| (quoted(name.get_ref()), quoted(promise.text.get_ref())));
+        stake.people.phrases.splice(..0, renamed);
+    }
     picture::apply_defaults(&mut stake, scenario);
     stake
 }

@@ -12,7 +12,8 @@ pub(super) fn summary(system: &Gossip, names: &Names, world: &World<Gossip>) -> 
     let accused: Vec<ProcessId> =
         system.node_ids().filter(|id| stats.wrongly_accused_by[id.index()].is_some()).collect();
     let wrong = Figure::new("Healthy nodes declared dead", count(accused.len())).with_error_flag(!accused.is_empty());
-    let rate = Figure::new("Packets a second per node", stats.packet_rate(world.now()).into());
+    let rate =
+        Figure { is_noisy: true, ..Figure::new("Packets a second per node", stats.packet_rate(world.now()).into()) };
     // Three figures have to fit a phone.
     let short = |label, figure| Figure { label: Some(label), ..figure };
     let figures = if system.has_scripted_crash || stats.crash().is_some() {

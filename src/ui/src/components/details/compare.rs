@@ -1,8 +1,6 @@
 //! A second run beside the lab's own, and the choice of which one.
 
 use leptos::prelude::*;
-use pictures::number::whole_ms;
-use pictures::words;
 use viz::dom::page::focus;
 use viz::figure::command::DetailsCommand;
 use viz::lab::comparison_targets::{ComparisonCandidate, ComparisonTarget};
@@ -12,7 +10,7 @@ use viz::panels::compare::render_both_runs;
 
 use crate::components::context::{LabContext, use_lab};
 use crate::components::mounting::after_render;
-use crate::components::widgets::{Picture, SeekButton, markup_view};
+use crate::components::widgets::{Picture, SeekButton, narration_view};
 
 #[component]
 pub(super) fn CompareSheet() -> impl IntoView {
@@ -31,10 +29,10 @@ pub(super) fn CompareSheet() -> impl IntoView {
             <div class="compare" role="group" aria-label="Two runs side by side" tabindex="-1">
                 <div class="compare-head">
                     <h3>"Side by side"</h3>
-                    {lab.reactive_view(first_difference_view)}
                     <button class="btn is-quiet" type="button" data-do="compare" on:click=move |_| lab.update(LabState::end_comparison)>"End the comparison"</button>
                 </div>
                 <Picture part="compare" draw=render_both_runs class="compare-pair"/>
+                {lab.reactive_view(first_difference_view)}
             </div>
         </Show>
         <p class="compare-or">"A second run plays beside this one, on the same clock. Compare with:"</p>
@@ -44,9 +42,7 @@ pub(super) fn CompareSheet() -> impl IntoView {
 
 /// Starts a comparison, and focuses it.
 pub(super) fn compare_with(lab: LabContext, other: &ComparisonTarget) {
-    lab.update(|state| {
-        state.comparison_candidates().iter().find(|run| run.target == *other).map(|run| state.start_comparison(run))
-    });
+    lab.update(|state| state.compare_with(other));
     lab.send(DetailsCommand::ShowSheet(Sheet::Compare));
     let handle = lab.handle();
     after_render(move || {
@@ -59,20 +55,20 @@ pub(super) fn compare_with(lab: LabContext, other: &ComparisonTarget) {
 fn first_difference_view(state: &LabState) -> Option<AnyView> {
     let pair = state.comparison.runs.get()?;
     let Some(divergence) = &pair.divergence else {
-        let alike = format!("They are alike up to {} ms, as far as both have run.", whole_ms(pair.compared_until));
+        let alike =
+            format!("They are alike up to {}, as far as both have run.", state.format_time(pair.compared_until));
         return Some(view! { <p class="compare-first">{alike}</p> }.into_any());
     };
-    let (at, names) = (divergence.at, words::process_names(&pair.runs[0].view));
+    let (at, moment) = (divergence.at, state.format_time(divergence.at));
     let events = pair.runs.iter().zip(&divergence.texts).map(|(run, event)| {
-        let event =
-            markup_view(words::render_with_styled_names(event.as_deref().unwrap_or("nothing happens there"), &names));
+        let event = narration_view(state, event.as_deref().unwrap_or("nothing happens then"));
         view! { <li><span class="compare-whose">{run.name.clone()}</span>{event}</li> }
     });
     let view = view! {
         <div class="compare-first">
-            <p>{format!("They first differ at {} ms: ", whole_ms(at))}</p>
+            <p>{format!("They first differ at {moment}: ")}</p>
             <ol>{events.collect_view()}</ol>
-            <SeekButton at class="btn" label=format!("Go to {} ms", whole_ms(at))/>
+            <SeekButton at class="btn" label=format!("Go to {moment}")/>
         </div>
     };
     Some(view.into_any())

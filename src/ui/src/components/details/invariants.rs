@@ -61,7 +61,7 @@ fn invariant_status_view(state: &LabState, invariant: &InvariantView, is_unteste
     };
     view! {
         <li class=class data-promise=status>
-            <details><summary>{mark}{state.in_lesson_terms(invariant.name, &[])}</summary><p>{format!("{}.{note}", invariant.description)}</p></details>
+            <details><summary>{mark}{state.promise_name(invariant.name)}</summary><p>{format!("{}.{note}", invariant.description)}</p></details>
         </li>
     }
     .into_any()
@@ -72,7 +72,7 @@ fn violation_details_view(state: &LabState, invariant: &InvariantView) -> Option
     let (at, event) = (violation.at, violation.event);
     let view = view! {
         <div class="breach">
-            <p><b>{invariant.name}</b>{format!(" broke at {}: ", state.format_time(at))}{narration_view(state, &violation.description)}"."</p>
+            <p><b>{state.promise_name(invariant.name)}</b>{format!(" broke at {}: ", state.format_time(at))}{narration_view(state, &violation.description)}"."</p>
             <p class="breach-rule">{format!("The promise: {}.", invariant.description)}</p>
             <p class="breach-do"><SeekButton at class="btn" label="Show me that moment"/><EventButton event class="btn" label=render_plain_label("Why?")/></p>
             {(state.focus.selection.get() == Selection::Event(event)).then(|| cause_chain_view(state))}

@@ -23,6 +23,7 @@ use viz::dom::page::{document, find, find_in_page, focus, focus_without_scrollin
 use viz::dom::sight;
 use viz::figure::command::DetailsCommand;
 use viz::figure::handle::LabHandle;
+use viz::lab::comparison_targets::ComparisonTarget;
 use viz::lab::sheet::{Sheet, Tab};
 use viz::lab::{branches, jumps};
 use viz::live::chunks::{self, DetailsChunk};
@@ -178,6 +179,10 @@ fn run_command(handle: &LabHandle, command: DetailsCommand) {
         DetailsCommand::ToggleSheet(sheet) if open != Some(sheet) => show_sheet(handle, sheet),
         DetailsCommand::ShowSheet(sheet) => show_sheet(handle, sheet),
         DetailsCommand::Toggle | DetailsCommand::ToggleSheet(_) | DetailsCommand::Close => close_panel(handle),
+        DetailsCommand::CompareWithBaseline => {
+            state.compare_with(&ComparisonTarget::Baseline);
+            show_sheet(handle, Sheet::Compare);
+        }
         DetailsCommand::JumpToNext(landmark) => jumps::jump_to_landmark(state, landmark, true),
         DetailsCommand::JumpToPrevious(landmark) => jumps::jump_to_landmark(state, landmark, false),
         DetailsCommand::ZoomIn => state.scale_zoomed_span(None, 50),

@@ -6,6 +6,7 @@ use model::op::ReadMode;
 use model::settings::LiveSetting;
 use pictures::words;
 use sim::{Action, ProcessId};
+use viz::lab::state::LabState;
 
 use super::entries::{
     ActionOrInputError, Entry, Field, Reason, Row, Select, TARGET_GONE_MESSAGE, owned_select_options,
@@ -93,7 +94,7 @@ pub(super) fn RequestRows(client: Signal<Option<ProcessId>>, #[prop(optional)] i
     let mut modes = owned_select_options(&[("", "as the lab says")]);
     modes.extend(owned_select_options(&READ_MODES.map(|(_, name, label)| (name, label))));
     let name = move || {
-        let names = lab.with(|state| words::process_names(&state.snapshot.get().view));
+        let names = lab.with(LabState::story_names);
         client
             .get()
             .map_or_else(|| "a client".into_any(), |id| markup_view(words::render_process_name(&names[id.index()])))

@@ -53,7 +53,8 @@ pub(super) fn Reason() -> impl IntoView {
     move || reason.get().map(|reason| view! { <small class="menu-not">{reason}</small> })
 }
 
-/// A button that performs an action and closes the menu. If the action is refused, the menu stays open and says why.
+/// A button that performs an action and closes the menu. An action that would be refused isn't offered: if the reason
+/// applies to all faults, the menu gives it once and the button is hidden, and otherwise the button is disabled.
 #[component]
 pub(super) fn Entry(
     /// Its `data-act`, for tests.
@@ -75,9 +76,15 @@ pub(super) fn Entry(
             Err(why) => error.set(why),
         }
     };
+    let refusal = Memo::new(move |_| {
+        let action = action.run(()).ok()?;
+        lab.with(|state| state.refusal_for(&action).map(|why| (state.refusal_of_faults().as_ref() == Some(&why), why)))
+    });
+    let is_hidden = move || !when.get() || refusal.read().as_ref().is_some_and(|(is_general, _)| *is_general);
     view! {
-        <button class="btn" type=if submit { "submit" } else { "button" } data-act=id hidden=move || !when.get()
-            disabled=move || reason.get().is_some() on:click=perform>{label}</button>
+        <button class="btn" type=if submit { "submit" } else { "button" } data-act=id hidden=is_hidden
+            disabled=move || reason.get().is_some() || refusal.read().is_some() title=move || refusal.get().map(|(_, why)| why)
+            on:click=perform>{label}</button>
     }
 }
 

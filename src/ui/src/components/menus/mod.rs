@@ -67,13 +67,17 @@ fn Menu(target: Selection) -> impl IntoView {
     let (lab, error) = (use_lab(), RwSignal::new(String::new()));
     provide_context(MenuError(error));
     let snapshot = lab.with_untracked(|state| state.snapshot.get());
-    let names = words::process_names(&snapshot.view);
+    let names = lab.with_untracked(LabState::story_names);
+    let person = |id| lab.with_untracked(|state| state.lesson_text.stake.people.name_of(id).map(str::to_owned));
     let name = |id: sim::ProcessId| names.get(id.index()).cloned().unwrap_or_default();
     let (title, entries) = match target {
         Selection::Process(id) if snapshot.node(id).is_some() => {
             (format!("Node {}", name(id)), view! { <server::ServerMenu id/> }.into_any())
         }
-        Selection::Process(id) => (format!("Client {}", name(id)), view! { <client::ClientMenu id/> }.into_any()),
+        Selection::Process(id) => (
+            person(id).unwrap_or_else(|| format!("Client {}", name(id))),
+            view! { <client::ClientMenu id/> }.into_any(),
+        ),
         Selection::Link(a, b) => {
             (format!("Link between {} and {}", name(a), name(b)), view! { <network::LinkMenu a b/> }.into_any())
         }
@@ -96,6 +100,7 @@ fn Menu(target: Selection) -> impl IntoView {
                     on:click=move |_| lab.send(Command::OpenMenu(Selection::Nothing, None))>"The network"</button>
                 <button class="btn is-quiet" type="button" data-do="menu-close" on:click=move |_| menu::close(&lab.handle())>"Close"</button>
             </div>
+            {move || lab.with(LabState::refusal_of_faults).map(|why| view! { <p class="menu-why">{why}</p> })}
             <p class="menu-why" role="alert">{error}</p>
             {entries}
             <datalist id="round-numbers">{[0, 1, 2, 5, 10, 20, 50, 100, 200, 500].into_iter().map(|number: u64| view! { <option value=number></option> }).collect_view()}</datalist>

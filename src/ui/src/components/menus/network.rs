@@ -7,6 +7,7 @@ use pictures::words;
 use sim::{Action, Latency, LinkOverride, MessageSelector, MsgId, ProcessId, Share, Span, Target};
 use viz::figure::command::ToolCommand;
 use viz::forms::quantity;
+use viz::lab::state::LabState;
 
 use super::entries::{
     ActionOrInputError, Entry, Field, NumberField, OpenButton, Reason, Row, Select, TARGET_GONE_MESSAGE,
@@ -27,7 +28,7 @@ pub(super) fn LinkMenu(a: ProcessId, b: ProcessId) -> impl IntoView {
     };
     let is =
         move |condition: fn(&LinkView) -> bool| Signal::derive(move || link().is_some_and(|link| condition(&link)));
-    let names = lab.with_untracked(|state| words::process_names(&state.snapshot.get().view));
+    let names = lab.with_untracked(LabState::story_names);
     let only = |from: ProcessId, to: ProcessId| format!("{} to {} only", names[from.index()], names[to.index()]);
     let row = |label: &str,
                ids: [&'static str; 2],
@@ -157,10 +158,11 @@ pub(super) fn MessageMenu(id: MsgId) -> impl IntoView {
 pub(super) fn NetworkMenu() -> impl IntoView {
     let lab = use_lab();
     let snapshot = lab.with_untracked(|state| state.snapshot.get());
-    let (view, names) = (&snapshot.view, words::process_names(&snapshot.view));
+    let (view, names) = (&snapshot.view, lab.with_untracked(LabState::story_names));
     let messages: Vec<_> =
         view.messages.iter().map(|message| (message.id.0.to_string(), describe_message(message, &names))).collect();
-    let clients: Vec<_> = view.clients.iter().map(|client| (client.id.0.to_string(), client.name.clone())).collect();
+    let clients: Vec<_> =
+        view.clients.iter().map(|client| (client.id.0.to_string(), names[client.id.index()].clone())).collect();
     let (message, client, delay) = (Field::new(""), Field::new(""), Field::new("50"));
     let message_id = move || message.text().parse().ok().map(MsgId);
     let pick = move || message_id().map(MessageSelector::Id).ok_or(TARGET_GONE_MESSAGE);
@@ -168,7 +170,7 @@ pub(super) fn NetworkMenu() -> impl IntoView {
         <Row>
             <span>"Links"</span>
             <span>
-                <button class="btn" type="button" data-do="cut" on:click=move |_| lab.send(ToolCommand::ToggleSidePicker { picks_by_letters: false })>"Cut into sides"</button>
+                <button class="btn" type="button" data-do="cut" hidden=move || lab.with(LabState::refusal_of_faults).is_some() on:click=move |_| lab.send(ToolCommand::ToggleSidePicker { picks_by_letters: false })>"Cut into sides"</button>
                 <Entry id="heal-all" label="Heal all" when=move || lab.with(|state| state.snapshot.get().view.has_cut_link()) action=|| Ok(Action::HealAll)/>
             </span>
         </Row>

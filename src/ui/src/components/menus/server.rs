@@ -6,10 +6,10 @@ use model::chunks::AnyConfig as _;
 use model::op::Admin;
 use model::view::{NodeView, Status};
 use pictures::snapshot::Selection;
-use pictures::words;
 use sim::{Action, ClockChange, ProcessId};
 use viz::dom::sight;
 use viz::figure::command::ToolCommand;
+use viz::lab::state::LabState;
 use viz::panels::menu;
 
 use super::client::RequestRows;
@@ -49,7 +49,7 @@ pub(super) fn ServerMenu(id: ProcessId) -> impl IntoView {
     let snapshot = lab.with_untracked(|state| state.snapshot.get());
     let slowdown = snapshot.node(id).map(|node| node.machine.slowdown_factor).filter(|factor| *factor > 0);
     let (delay, peer) = (Field::new(&slowdown.unwrap_or(5).to_string()), Field::new(""));
-    let names = words::process_names(&snapshot.view);
+    let names = lab.with_untracked(LabState::story_names);
     let peers = snapshot
         .view
         .links
@@ -76,7 +76,7 @@ pub(super) fn ServerMenu(id: ProcessId) -> impl IntoView {
             </span>
             <span class="needs">
                 <Entry id="isolate" label="Cut off" when=move || !is_cut_off() action=move || Ok(Action::Isolate(id.into()))/>
-                <button class="btn" type="button" data-act="reconnect" hidden=move || !is_cut_off() on:click=reconnect>"Reconnect"</button>
+                <button class="btn" type="button" data-act="reconnect" hidden=move || !is_cut_off() || lab.with(|state| state.refusal_for(&Action::HealAll).is_some()) on:click=reconnect>"Reconnect"</button>
             </span>
         </Row>
         <Row>

@@ -297,6 +297,12 @@ pub enum CutDirection {
 pub(crate) struct ControlHooks {
     /// Whether the run is the lesson's original, unchanged by the reader.
     pub(crate) is_lesson_run: fn(&LabState) -> bool,
+    /// Whether any fault would be accepted now.
+    pub(crate) accepts_faults: fn(&LabState) -> bool,
+    /// Finds the reader's changes in a new run.
+    pub(super) record_changes: fn(&LabState),
+    /// Returns what the reader's latest change has done.
+    pub(super) effect: fn(&LabState) -> Option<EffectSummary>,
     /// Refreshes the comparison and, if the flag is set, checks the challenge.
     pub(crate) after_update: fn(&LabState, bool),
     /// Returns what had just happened at a moment, and why.
@@ -307,6 +313,20 @@ pub(crate) struct ControlHooks {
     pub(super) with_client_names: WithClientNames,
     /// Announces to screen readers what happened between two snapshots.
     pub(crate) announce: Announce,
+}
+
+/// What the reader's latest change has done, for the sentence under the picture.
+pub(crate) struct EffectSummary {
+    /// A sentence, in the lesson's terms.
+    pub(crate) sentence: String,
+    /// Whether the change has made a difference.
+    pub(crate) has_mattered: bool,
+    /// The events of its actions.
+    pub(crate) action_events: Vec<EventId>,
+    /// The invariants that it is to blame for.
+    pub(crate) broken_invariants: Vec<&'static str>,
+    /// The event for *Why?*.
+    pub(crate) event_to_explain: Option<EventId>,
 }
 
 /// Announces what happened between two snapshots.

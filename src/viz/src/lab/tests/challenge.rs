@@ -89,7 +89,7 @@ fn the_budget_of_faults_is_kept() {
     let leader = crash_leader(&state);
     let other = ProcessId(u8::from(leader == ProcessId(0)));
     state.crash_or_restart(other);
-    assert_eq!(state.feedback.notice.get(), "The one fault that you may use is used. Go back in time, or start again.");
+    assert_eq!(state.feedback.notice.get(), "You’ve used your one fault. Rewind, or start again.");
     assert_eq!(state.challenge.attempt.get().faults_used, 1);
     state.crash_or_restart(leader);
     assert!(state.feedback.notice.get().is_empty(), "restarting is free: {}", state.feedback.notice.get());

@@ -6,20 +6,12 @@ use sim::ProcessId;
 use super::{ms, parted};
 use crate::lab::comparison::RunSummary;
 use crate::lab::comparison_targets::ComparisonTarget;
-use crate::lab::state::LabState;
-
-fn compare(state: &LabState, with: &ComparisonTarget) {
-    let all = state.comparison_candidates();
-    state.start_comparison(
-        all.iter().find(|candidate| candidate.target == *with).expect("it can be compared with that"),
-    );
-}
 
 #[test]
 fn two_runs_part_where_the_reader_has_done_something() {
     let state = parted();
     state.seek(ms(1_000));
-    compare(&state, &ComparisonTarget::Seed);
+    state.compare_with(&ComparisonTarget::Seed);
     let pair = state.comparison.runs.get().expect("there are two now");
     assert!(pair.divergence.as_ref().is_some_and(|parted| parted.at < ms(1_000)), "another seed, another run");
     state.end_comparison();
@@ -28,12 +20,12 @@ fn two_runs_part_where_the_reader_has_done_something() {
     state.crash_or_restart(ProcessId(0));
     state.seek(ms(500));
     state.crash_or_restart(ProcessId(1));
-    compare(&state, &ComparisonTarget::Branch(0));
+    state.compare_with(&ComparisonTarget::Branch(0));
     state.seek(ms(2_000));
     let pair = state.comparison.runs.get().expect("there are two now");
     let [here, there] = &pair.runs;
     assert_eq!([&*here.name, &*there.name], ["This run, b", "Run a"]);
-    assert_eq!((here.view.at, there.view.at), (ms(2_000), ms(2_000)));
+    assert_eq!((here.snapshot.view.at, there.snapshot.view.at), (ms(2_000), ms(2_000)));
     let parted = pair.divergence.as_ref().expect("one has a crash more");
     assert_eq!(parted.at, ms(500));
     assert!(parted.texts[0].as_ref().is_some_and(|text| text.contains('B')) && parted.texts[1].is_none(), "{parted:?}");
@@ -45,7 +37,7 @@ fn the_same_run_again_is_alike_as_far_as_both_have_run() {
     let state = parted();
     state.seek(ms(2_000));
     state.replay_with(&state.lab().scenario);
-    compare(&state, &ComparisonTarget::Before);
+    state.compare_with(&ComparisonTarget::Before);
     let pair = state.comparison.runs.get().expect("there are two now");
     assert_eq!((pair.divergence.clone(), pair.compared_until), (None, ms(2_000)));
 }

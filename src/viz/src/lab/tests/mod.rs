@@ -4,6 +4,7 @@ mod challenge;
 mod comparison;
 mod cuts;
 mod drive;
+mod effects;
 mod explain;
 mod following;
 mod headline;

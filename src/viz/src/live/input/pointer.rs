@@ -243,8 +243,9 @@ fn dismiss_menu_if_outside(handle: &LabHandle, hand: &PointerState, e: &PointerE
 /// Returns the drag that a press here starts, if any.
 fn drag_for_target(handle: &LabHandle, e: &PointerEvent, thing: Selection) -> Option<Drag> {
     let state = &handle.state;
-    // Touch targets are larger than they look, so a swipe may start on any that isn't draggable.
-    let is_free = (is_touch_event(e) && closest(e, ".can-move").is_none())
+    // Touch targets are larger than they look, so a swipe may start on any that nobody would try to drag.
+    let is_free = (is_touch_event(e)
+        && closest(e, ".can-move, [data-client], [data-playground] :not(.is-crowd) > * > [data-process]").is_none())
         || matches!(thing, Selection::Nothing | Selection::Link(..));
     let ground = closest(e, ".stage-svg, .invitation").is_some() && is_free;
     let at = stage_position(handle, e).filter(|_| ground)?;

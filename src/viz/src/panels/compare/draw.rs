@@ -1,52 +1,85 @@
-//! Draws two compared runs, each with its stage, lanes and summary.
+//! Draws two compared runs.
+
+use core::cell::RefCell;
+use std::rc::Rc;
+use std::sync::Arc;
 
 use maud::{Markup, html};
 use model::view::{RunOverview, Status};
+use model::words::capitalize;
 use pictures::canvas::{Anchor, AnchorMemory, Canvas, Metrics, point};
+use pictures::facts::LabFacts;
 use pictures::node::{epoch_class, role_class};
 use pictures::number::Coord;
 use pictures::scenes::ring::queues;
+use pictures::snapshot::Selection;
+use pictures::stage::Picture;
 use pictures::timeline::Axis;
 use pictures::timeline::lanes::label_epochs;
 use pictures::timeline::names::{lane_name, margin_of};
-use pictures::viewport::Viewport;
 use pictures::{stage, words};
 use reactive_graph::prelude::*;
 use sim::{Span, Time};
 
+use crate::figure::narration::render_narration;
 use crate::lab::comparison::{ComparedRun, ComparedRuns, RunSummary};
 use crate::lab::state::LabState;
 
-/// Draws each of the two runs, if there are two.
-pub fn render_both_runs(state: &LabState) -> Markup {
-    let frame = if state.sizes.viewport.get().is_narrow() { Viewport::NARROW } else { Viewport::WIDE };
-    let Some(pair) = state.comparison.runs.get() else { return html! {} };
-    html! { @for (nth, side) in pair.runs.iter().enumerate() { (render_compared_run(&pair, side, nth, frame)) } }
-}
+/// The second run's picture as it was last drawn, for moving its messages.
+#[derive(Default)]
+pub(super) struct DrawnPicture(pub(super) RefCell<Option<Rc<Picture>>>);
 
-fn render_compared_run(pair: &ComparedRuns, side: &ComparedRun, nth: usize, frame: Viewport) -> Markup {
+/// Draws the second run with the lab's own kind of picture, and sums up both. The first run's picture is the lab's.
+pub fn render_both_runs(state: &LabState) -> Markup {
+    let (Some(pair), second) = (state.comparison.runs.get(), state.comparison.second.borrow()) else { return html! {} };
+    let Some(second) = second.as_ref() else { return html! {} };
+    let facts = LabFacts {
+        run: (&second.run).into(),
+        scenario: (&second.scenario).into(),
+        snapshot: Arc::clone(&pair.runs[1].snapshot),
+        is_lesson_run: *second.scenario.borrow() == state.lab().scenario,
+        is_live: false,
+        invites_cut: false,
+        selection: Selection::Nothing,
+        picked_sides: None,
+        memory: &second.memory,
+        ..state.facts()
+    };
+    let frame = if facts.viewport.is_narrow() { stage::narrow_viewport(&facts) } else { stage::wide_viewport(&facts) };
+    let picture = Rc::new(Picture::of(&facts, frame, None));
+    state.extensions.get_or_default::<DrawnPicture>().0.replace(Some(Rc::clone(&picture)));
+    let has_scene = state.lesson_text.stake.has_scene();
+    let requests = if has_scene { Vec::new() } else { second.run.borrow().server_requests() };
+    let stage = html! {
+        div.stage-stack {
+            (stage::draw_as_image(&picture))
+            @if !requests.is_empty() { div.work-over { (queues::draw_overlay(&requests, &facts.snapshot.view, frame, "is-still")) } }
+        }
+    };
     html! {
-        div.compare-run role="group" aria-label=(side.name) data-side=(nth) {
-            h4 { (side.name) }
-            p.compare-sum { (words::render_with_styled_names(&run_summary_text(side), &words::process_names(&side.view))) }
-            div.stage-stack {
-                (stage::draw_static_stage(&side.view, !side.server_requests.is_empty(), frame))
-                @if !side.server_requests.is_empty() { div.work-over { (queues::draw_overlay(&side.server_requests, &side.view, frame, "is-still")) } }
+        @for (nth, side) in pair.runs.iter().enumerate() {
+            div.compare-run role="group" aria-label=(side.name) data-side=(nth) {
+                h4 { (side.name) }
+                p.compare-sum { (render_narration(state, &run_summary_text(side), &words::process_names(&side.snapshot.view))) }
+                @if nth == 1 { (stage) }
+                @if side.snapshot.view.has_leaders && !has_scene { (draw_comparison_lanes(&pair, side)) }
             }
-            (draw_comparison_lanes(pair, side))
         }
     }
 }
 
 fn run_summary_text(side: &ComparedRun) -> String {
     match &side.summary {
+        RunSummary::Figures(figures) => {
+            capitalize(&figures.iter().map(|figure| figure.phrase(None)).collect::<Vec<_>>().join(", ")) + "."
+        }
         RunSummary::RequestOutcomes { offered, in_time, slowest } => {
             request_outcomes_text(*offered, *in_time, *slowest)
         }
         RunSummary::Writes { settled, acknowledged, lost } => {
             let mut text = String::new();
-            if side.view.has_leaders {
-                text.push_str(&words::short_leaders_text(&side.view));
+            if side.snapshot.view.has_leaders {
+                text.push_str(&words::short_leaders_text(&side.snapshot.view));
                 text.push(' ');
             }
             if let Some(settled) = settled {
@@ -85,23 +118,26 @@ const LANE_HEIGHT: f32 = 15.0;
 
 /// Draws a run's lanes, on the same scale for both runs, with the playhead and their divergence.
 fn draw_comparison_lanes(pair: &ComparedRuns, side: &ComparedRun) -> Markup {
-    let span = pair.runs.iter().map(|s| s.overview.simulated_until).max().unwrap_or(pair.end).0.max(1);
-    let left = pair.runs.iter().fold(0.0, |most, run| margin_of(&run.overview).max(most));
+    let span = pair.runs.iter().map(|s| s.snapshot.overview.simulated_until).max().unwrap_or(pair.end).0.max(1);
+    let left = pair.runs.iter().fold(0.0, |most, run| margin_of(&run.snapshot.overview).max(most));
     let axis = Axis { left, right: WIDTH, end_time: Time(span) };
     let x = |at: Time| axis.scale().at_time(at);
-    let height = LANE_HEIGHT * side.overview.server_lanes.len() as f32 + 10.0;
+    let height = LANE_HEIGHT * side.snapshot.overview.server_lanes.len() as f32 + 10.0;
     let mut canvas = Canvas::new((WIDTH, height), Metrics::DESK);
-    for (nth, lane) in side.overview.server_lanes.iter().enumerate() {
-        canvas.styled_text(Anchor::end(point(left - 5.0, lane_y(nth))), &lane_name(&lane.name, "", &side.view.nodes));
-        label_epochs(&mut canvas, lane, lane_y(nth), axis, side.view.epoch_word);
+    for (nth, lane) in side.snapshot.overview.server_lanes.iter().enumerate() {
+        canvas.styled_text(
+            Anchor::end(point(left - 5.0, lane_y(nth))),
+            &lane_name(&lane.name, "", &side.snapshot.view.nodes),
+        );
+        label_epochs(&mut canvas, lane, lane_y(nth), axis, side.snapshot.view.epoch_word);
     }
     let down = |at: Time| ["M", &Coord(x(at)).to_string(), " 0V", &Coord(height).to_string()].concat();
     html! {
         svg.compare-lanes translate="no" viewBox={ "0 0 " (Coord(WIDTH)) " " (Coord(height)) } aria-hidden="true" {
-            (draw_role_bands(&side.overview, x))
+            (draw_role_bands(&side.snapshot.overview, x))
             (canvas.finish(&mut AnchorMemory::default()))
             @if let Some(parted) = &pair.divergence { path.compare-parted d=(down(parted.at)) {} }
-            path.cursor-line d=(down(side.view.at)) {}
+            path.cursor-line d=(down(side.snapshot.view.at)) {}
         }
     }
 }

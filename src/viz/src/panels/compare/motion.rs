@@ -1,64 +1,48 @@
-//! Moves the messages of two compared runs in every frame.
+//! Moves the messages of a compared run in every frame.
 
 use core::cell::RefCell;
-use std::sync::Arc;
+use std::rc::Rc;
 
-use pictures::layout::Layout;
 use pictures::message;
 use pictures::snapshot::Selection;
-use pictures::viewport::Viewport;
-use reactive_graph::prelude::*;
+use pictures::stage::Picture;
 use sim::Time;
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement, SvgGraphicsElement, SvgTransform};
 
+use super::draw::DrawnPicture;
+use crate::dom::page::find;
 use crate::dom::patch::PatchedElement;
-use crate::lab::comparison::ComparedRuns;
 use crate::lab::state::LabState;
 
-/// DOM handles into both runs' pictures.
-struct AnimatedComparison {
-    runs: Arc<ComparedRuns>,
-    sides: Vec<AnimatedRun>,
-}
-
+/// DOM handles into the second run's picture.
 struct AnimatedRun {
-    layout: Layout,
+    picture: Rc<Picture>,
     message_transforms: Vec<SvgTransform>,
     /// With many servers, the messages share this one element.
     message_batch: Option<PatchedElement>,
 }
 
-impl AnimatedComparison {
-    fn new(figure: &HtmlElement, pair: Arc<ComparedRuns>, frame: Viewport) -> Self {
-        let places = figure.query_selector_all(".compare-run .msgs").ok();
-        let mut sides = Vec::new();
-        for (nth, side) in (0..).zip(&pair.runs) {
-            let marks = places.as_ref().and_then(|all| all.item(nth)).and_then(|g| g.dyn_into::<Element>().ok());
-            let layout = Layout::of(&side.view, frame);
-            let movers = marks.as_ref().filter(|_| !layout.is_crowd()).map(child_svg_transforms).unwrap_or_default();
-            // Elements match messages by order, so nothing moves while their counts differ.
-            let movers = if movers.len() == side.view.messages.len() { movers } else { Vec::new() };
-            let crowd = marks.filter(|_| layout.is_crowd()).map(PatchedElement::new);
-            sides.push(AnimatedRun { layout, message_transforms: movers, message_batch: crowd });
-        }
-        Self { runs: pair, sides }
+impl AnimatedRun {
+    fn new(figure: &HtmlElement, picture: Rc<Picture>) -> Self {
+        let (marks, is_crowd) = (find(figure, ".compare-run .msgs"), picture.layout.is_crowd());
+        // Elements match messages by order, so nothing moves while their counts differ.
+        let transforms = marks.as_ref().filter(|_| !is_crowd).map(child_svg_transforms);
+        let message_transforms =
+            transforms.filter(|all| all.len() == picture.visible_messages().count()).unwrap_or_default();
+        Self { message_transforms, message_batch: marks.filter(|_| is_crowd).map(PatchedElement::new), picture }
     }
 
     fn animate_messages(&mut self, now: Time, still: bool) {
-        for (side, AnimatedRun { layout, message_transforms: movers, message_batch: crowd }) in
-            self.runs.runs.iter().zip(&mut self.sides)
-        {
-            for (mover, message) in movers.iter().zip(&side.view.messages) {
-                let at = layout.message_position(message, now, still);
-                let _ = mover.set_translate(at.x, at.y);
-            }
-            if let Some(crowd) = crowd {
-                crowd.patch_content(
-                    message::draw_batched_messages(&side.view.messages, layout, Selection::Nothing, now, still)
-                        .into_string(),
-                );
-            }
+        let Picture { layout, snapshot, .. } = &*self.picture;
+        for (transform, message) in self.message_transforms.iter().zip(self.picture.visible_messages()) {
+            let at = layout.message_position(message, now, still);
+            let _ = transform.set_translate(at.x, at.y);
+        }
+        if let Some(batch) = &mut self.message_batch {
+            let messages =
+                message::draw_batched_messages(&snapshot.view.messages, layout, Selection::Nothing, now, still);
+            batch.patch_content(messages.into_string());
         }
     }
 }
@@ -75,17 +59,17 @@ fn child_svg_transforms(group: &Element) -> Vec<SvgTransform> {
     found
 }
 
-/// Moves the messages in both pictures to their current positions.
+/// Moves the second run's messages to their current positions.
 pub fn animate_messages(state: &LabState, figure: &HtmlElement) {
-    let moving = state.extensions.get_or_default::<RefCell<Option<AnimatedComparison>>>();
+    let moving = state.extensions.get_or_default::<RefCell<Option<AnimatedRun>>>();
     let mut moving = moving.borrow_mut();
-    let Some(pair) = state.comparison.runs.with_untracked(Clone::clone) else {
+    let drawn = state.extensions.get_or_default::<DrawnPicture>().0.borrow().clone();
+    let Some(picture) = drawn.filter(|_| state.comparison.second.borrow().is_some()) else {
         *moving = None;
         return;
     };
-    if moving.as_ref().is_none_or(|known| !Arc::ptr_eq(&known.runs, &pair)) {
-        let narrow = state.sizes.viewport.with_untracked(|frame| frame.is_narrow());
-        *moving = Some(AnimatedComparison::new(figure, pair, if narrow { Viewport::NARROW } else { Viewport::WIDE }));
+    if moving.as_ref().is_none_or(|known| !Rc::ptr_eq(&known.picture, &picture)) {
+        *moving = Some(AnimatedRun::new(figure, picture));
     }
     if let Some(moving) = &mut *moving {
         moving.animate_messages(state.now(), state.playback.reduced_motion.get());

@@ -3,17 +3,18 @@
 mod options;
 mod session;
 
-use attacks::progress::{Progress, count_faults};
-use attacks::{Counterexample, DeclaredPromise, FaultGroup, Outcome};
+use attacks::verdict::Verdict;
+use attacks::{AttackedLab, Counterexample, DeclaredPromise, FaultGroup, Outcome};
 use check::history::Level;
+use check::hunt::LabPromise;
 use check::hunt::checker::history_promise;
 use labs::toml_writer::{LabHeader, to_lab_toml};
 use leptos::prelude::*;
 use leptos::task::spawn_local;
 use model::view::InvariantView;
-use model::words::count_with_noun;
+use model::words::{count_with_noun, with_commas};
 use sim::Time;
-use viz::dom::page::{focus, matches_media};
+use viz::dom::page::focus;
 use viz::dom::sight;
 use viz::figure::command::DetailsCommand;
 use viz::lab::state::LabState;
@@ -22,8 +23,9 @@ use viz::live::chunks::share_link_or_url;
 use self::options::PlanOptions;
 use self::session::Session;
 use super::DetailsState;
-use crate::components::attack::{ShrinkRows, Tiles};
+use crate::components::attack::{ShrinkRows, Tiles, inline_code_view};
 use crate::components::context::use_lab;
+use crate::components::mounting::after_render;
 use crate::components::saving::{copy_to_clipboard, download};
 use crate::components::widgets::narration_view;
 
@@ -44,125 +46,91 @@ pub(super) fn AttackSheet() -> impl IntoView {
         }
     });
     let found = Memo::new(move |_| progress.read().found.clone());
+    let verdict =
+        Memo::new(move |_| session.target.read().as_ref().map(|target| Verdict::of(&progress.read(), target)));
+    let is_own_failure = move || verdict.read().as_ref().is_some_and(|verdict| verdict.is_own_failure);
     Effect::new(move || {
         if let Some(found) = found.get().filter(|found| session.opened_failure.get_value() != Some(found.run_number)) {
             session.opened_failure.set_value(Some(found.run_number));
-            untrack(|| session.open_encoded_run(lab, &found.code, format!("Run {}, shrunk", found.run_number)));
-            // The explanation may have appeared behind the verdict, which stays in sight.
-            if let Some(panel) = lab.handle().find(".closer").filter(|_| matches_media("(min-width: 61.01rem)")) {
-                request_animation_frame(move || panel.set_scroll_top(panel.scroll_height()));
-            }
+            let name = if untrack(is_own_failure) {
+                "the moment when it breaks".to_owned()
+            } else {
+                format!("run {}, with only the faults that it needs", found.run_number)
+            };
+            untrack(|| session.open_encoded_run(lab, &found.code, name));
         }
     });
     let open_version = move |code: String, faults: &str| {
         let number = progress.read_untracked().runs.len();
-        session.open_encoded_run(lab, &code, format!("Run {number}, with {faults}"));
+        session.open_encoded_run(lab, &code, format!("run {number}, with {faults}"));
     };
     let can_check_linearizability = lab.with_untracked(|state| {
         let scenario = &state.lab().scenario;
         let promised = DeclaredPromise::decode(&state.lesson_text.attack).and_then(|it| it.promise.consistency);
         scenario.protocol.is_plain_store() && !scenario.clients.is_empty() && promised != Some(Level::Linearizable)
     });
-    let is_own_run = move || {
-        session
-            .target
-            .read()
-            .as_ref()
-            .zip(progress.read().runs.last())
-            .is_some_and(|(target, last)| target.is_original_run(last))
+    let is_outdated = move || session.is_outdated(lab);
+    let lacks_linearizability = move || {
+        let has_only_invariants = session.promise.read().as_ref().is_some_and(|it| !it.promise.has_checks());
+        can_check_linearizability && has_only_invariants && !session.options.read().checks_linearizability
     };
-    let is_unshrunk = move || is_own_run() && progress.read().smaller.len() <= 1;
-    let has_only_invariants = move || session.promise.read().as_ref().is_some_and(|it| !it.promise.has_checks());
-    let verdict = Memo::new(move |_| match verdict_badge_and_text(&progress.read(), is_own_run()) {
-        _ if session.is_outdated(lab) => (None, "You’ve changed the lab since this attack.".to_owned()),
-        (None, sentence)
-            if progress.read().has_survived()
-                && can_check_linearizability
-                && has_only_invariants()
-                && !session.options.read().checks_linearizability =>
-        {
-            (None, sentence + " Linearizability wasn’t checked.")
+    let badge = move || verdict.get().and_then(|verdict| verdict.badge).filter(|_| !is_outdated());
+    let sentence = move || match verdict.get().map(|verdict| verdict.sentence).unwrap_or_default() {
+        _ if is_outdated() => "You’ve changed the lab since this attack.".to_owned(),
+        sentence if progress.read().has_survived() && lacks_linearizability() => {
+            sentence + " Linearizability wasn’t checked."
         }
-        verdict => verdict,
-    });
-    let survived = move || count_with_noun(progress.read().outcome_count(&Outcome::Survived), "run");
-    let faults =
-        move || count_with_noun(FaultGroup::ALL.into_iter().map(|group| session.added_faults(group)).sum(), "fault");
+        sentence => sentence,
+    };
+    let is_trying = move || progress.with(|it| it.is_running && it.smaller.is_empty());
+    let tried = move || {
+        progress
+            .with(|it| format!("{} of {}", with_commas(it.runs.len() as u64), count_with_noun(it.total.into(), "run")))
+    };
+    let survived = move || count_with_noun(progress.read().outcome_count(&Outcome::Survived) as u64, "run");
+    let faults = move || {
+        count_with_noun(FaultGroup::ALL.into_iter().map(|group| session.added_faults(group) as u64).sum(), "fault")
+    };
     view! {
-        <div class="attack" class:is-outdated=move || session.is_outdated(lab) data-running=move || progress.read().is_running>
-            <PlanOptions session can_check_linearizability/>
-            <Tiles progress first=1 columns=25 open=move |number| session.open_run(lab, number)/>
-            <p class="attack-counts"><span>{survived}" survived"</span>
-                <b>{move || session.shown_run.get().map(|name| format!("In the lab: {}", name.to_lowercase()))}</b>
-                <span>{faults}" injected"</span></p>
-            <ShrinkRows progress open=open_version/>
-            {move || found.get().map(|found| view! { <Explanation found is_unshrunk=untrack(is_unshrunk)/> })}
-            <Invariants session/>
-            <CommandLine session/>
-            <div class="attack-foot">
-                <div role="status">
-                    <p class="attack-verdict">
-                        {move || verdict.get().0.map(|badge| view! { <b class="verdict-badge">{badge}</b>" " })}{move || verdict.get().1}
-                    </p>
-                    <Checked session/>
-                </div>
-                <Buttons session/>
+        <div class="attack" class:is-outdated=is_outdated data-running=move || progress.read().is_running>
+            <div role="status">
+                <p class="attack-verdict">{move || badge().map(|badge| view! { <b class="verdict-badge">{badge}</b>" " })}{sentence}</p>
+                <Checked session/>
             </div>
+            <label class="attack-progress" hidden=move || !is_trying()>
+                <progress max=move || progress.read().total value=move || progress.read().runs.len()></progress>{tried}
+            </label>
+            {move || found.get().map(|found| view! { <Explanation found is_own_failure=untrack(is_own_failure)/> })}
+            <Buttons session is_own_failure=Signal::derive(is_own_failure)/>
+            <p class="attack-shown">{move || session.shown_run.get().map(|name| format!("The lab shows {name}."))}</p>
+            <details class="attack-more">
+                <summary>"Runs and options"</summary>
+                <div>
+                    <PlanOptions session can_check_linearizability/>
+                    <Show when=move || !is_own_failure()>
+                        <Tiles progress first=1 columns=25 open=move |number| session.open_run(lab, number)/>
+                        <p class="attack-counts"><span>{survived}" survived"</span><span>{faults}" injected"</span></p>
+                        <ShrinkRows progress open=open_version/>
+                    </Show>
+                    <Invariants session/>
+                    <CommandLine session/>
+                </div>
+            </details>
         </div>
     }
 }
 
-/// Returns the verdict's red badge, if it has one, and its sentence.
-fn verdict_badge_and_text(progress: &Progress, is_own_run: bool) -> (Option<String>, String) {
-    let (checked_count, broken) = (progress.runs.len(), progress.outcome_count(&Outcome::Broken));
-    let badge = Some(format!("Broken in run {checked_count}"));
-    if let Some(why) = &progress.failure {
-        return (None, format!("The attack can’t go on: {why}."));
-    }
-    if let Some(last) = progress.runs.last().filter(|_| !progress.smaller.is_empty()) {
-        let had = count_faults(&last.marks);
-        let sentence = match progress.found.as_ref().map(|found| count_faults(&found.marks)) {
-            None if progress.is_running => "Shrinking it…".to_owned(),
-            None => "Stopped before it was shrunk.".to_owned(),
-            Some(_) if is_own_run => "The run breaks it as it stands, with no faults added.".to_owned(),
-            Some(0) if had == 0 => "It takes no fault: the lab’s settings and requests are enough.".to_owned(),
-            Some(0) => "It needs none of them: the lab’s settings and requests are enough.".to_owned(),
-            Some(needed) if needed >= had => format!("It takes {}.", count_with_noun(needed, "fault")),
-            Some(1) => format!("It had {had} faults, but one is enough."),
-            Some(needed) => format!("It had {had} faults, but {needed} are enough."),
-        };
-        return (badge, sentence);
-    }
-    let sentence = match (progress.is_running, broken) {
-        (true, 0) => "Nothing has broken so far. Each tile is one run, with its own faults.".to_owned(),
-        (true, _) => "Looking for another failure.".to_owned(),
-        (false, 0) if progress.has_survived() => {
-            format!("Survived {}. That’s evidence, not proof.", count_with_noun(checked_count, "run"))
-        }
-        (false, 0) if checked_count < progress.total as usize => {
-            format!("Stopped after {}. None broke.", count_with_noun(checked_count, "run"))
-        }
-        (false, 0) => "No run broke.".to_owned(),
-        (false, _) => format!("Broken in {broken} of {}.", count_with_noun(checked_count, "run")),
-    };
-    let undecided = progress.undecided_note().filter(|_| !progress.is_running);
-    (None, [sentence].into_iter().chain(undecided).collect::<Vec<_>>().join(" "))
-}
-
-/// The promise that broke, and what it took. The lab's own run needs no list, and its settings can cause faults too.
+/// The promise that broke, and the steps to it. The lab's own failure has its steps on the timeline.
 #[component]
-fn Explanation(found: Counterexample, is_unshrunk: bool) -> impl IntoView {
+fn Explanation(found: Counterexample, is_own_failure: bool) -> impl IntoView {
     use_lab().with_untracked(|state| {
         let actions =
             found.actions.iter().map(|action| view! { <li>{narration_view(state, action)}"."</li> }).collect_view();
-        let name = promise_name(state, &found.promise);
-        let invariant = found.invariant.as_deref().map(|it| state.in_lesson_terms(it, &[])).filter(|it| *it != name);
-        let in_lab = invariant.map(|it| format!(" The lab shows this as a violation of “{it}”."));
         view! {
             <div class="attack-found">
-                <p><b>{format!("Broken promise, “{name}”: ")}</b>{narration_view(state, &found.description)}"."{in_lab}</p>
-                <details open={found.actions.len() <= ACTIONS_SHOWN} hidden={is_unshrunk || found.actions.is_empty()}>
-                    <summary>{format!("What it takes: {}", count_with_noun(found.actions.len(), "action"))}</summary>
+                <p><b>{format!("“{}”: ", promise_name(state, &found.promise))}</b>{narration_view(state, &found.description)}"."</p>
+                <details open={found.actions.len() <= ACTIONS_SHOWN} hidden={is_own_failure || found.actions.is_empty()}>
+                    <summary>{format!("What it takes: {}", count_with_noun(found.actions.len() as u64, "step"))}</summary>
                     <ol>{actions}</ol>
                 </details>
             </div>
@@ -171,11 +139,22 @@ fn Explanation(found: Counterexample, is_unshrunk: bool) -> impl IntoView {
 }
 
 #[component]
-fn Buttons(session: Session) -> impl IntoView {
+fn Buttons(session: Session, is_own_failure: Signal<bool>) -> impl IntoView {
     let (lab, progress, note) = (use_lab(), session.progress, RwSignal::new(""));
     let is_running = move || progress.read().is_running;
     let has_runs_left = move || progress.with(|it| it.runs.len() < it.total as usize) && !session.is_outdated(lab);
     let is_showing = move || session.shown_run.read().is_some();
+    let has_nothing_to_add = move || is_own_failure.get() && !session.is_outdated(lab);
+    let fixed = Memo::new(move |_| {
+        session.target.read().as_ref().and_then(AttackedLab::fixed).filter(|_| has_nothing_to_add())
+    });
+    let attack_fix = move |_| {
+        if let Some((_, scenario)) = fixed.get_untracked() {
+            session.start_on_fix(lab, scenario);
+            let handle = lab.handle();
+            after_render(move || _ = handle.find("[data-attack-go]").inspect(focus));
+        }
+    };
     // One button for all three, so that it keeps the focus.
     let label = move || match (is_running(), has_runs_left()) {
         (true, _) => "Stop",
@@ -189,7 +168,7 @@ fn Buttons(session: Session) -> impl IntoView {
     };
     let restore = move |_| {
         session.restore_own_run(lab);
-        lab.handle().find("[data-attack-go]").inspect(focus);
+        lab.handle().find(".attack-buttons .btn:not([hidden]):not(:focus), .attack-more summary").inspect(focus);
     };
     let see_in_lab = move |_| {
         let handle = lab.handle();
@@ -205,10 +184,12 @@ fn Buttons(session: Session) -> impl IntoView {
         );
     };
     view! {
+        {move || fixed.get().map(|(fix, _)| view! { <p class="attack-fix"><b>"The fix: "</b>{inline_code_view(&fix.text)}"."</p> })}
         <div class="attack-buttons">
-            <button class="btn is-main attack-see" type="button" hidden=move || !is_showing() on:click=see_in_lab>"See it in the lab"</button>
-            <button class="btn" type="button" data-attack-go on:click=press>{label}</button>
-            <button class="btn attack-link" type="button" hidden=move || !is_showing() on:click=copy_link>"Copy link to this run"</button>
+            <button class="btn is-main" type="button" hidden=move || fixed.read().is_none() on:click=attack_fix>"Attack the fix"</button>
+            <button class="btn attack-see" class:is-main=move || fixed.read().is_none() type="button" hidden=move || !is_showing() on:click=see_in_lab>"See it in the lab"</button>
+            <button class="btn" type="button" data-attack-go hidden=has_nothing_to_add on:click=press>{label}</button>
+            <button class="btn attack-link" type="button" hidden=move || !is_showing() || has_nothing_to_add() on:click=copy_link>"Copy link to this run"</button>
             <button class="btn" type="button" hidden=move || !is_showing() on:click=restore>"Back to your run"</button>
             <span role="status">{note}</span>
         </div>
@@ -218,23 +199,23 @@ fn Buttons(session: Session) -> impl IntoView {
 /// Returns a promise's name in the story's words. A lab's own promise is already in them.
 fn promise_name(state: &LabState, name: &str) -> String {
     let is_own = DeclaredPromise::decode(&state.lesson_text.attack).is_some_and(|it| it.promise.text == name);
-    if is_own { name.replace('\'', "’") } else { state.in_lesson_terms(name, &[]) }
+    if is_own { name.replace('\'', "’") } else { state.promise_name(name) }
 }
 
-/// The promises that the verdict is about: the broken one, or else all that are checked.
+/// The promises that are checked. Once one is broken, the explanation names it.
 #[component]
 fn Checked(session: Session) -> impl IntoView {
     let lab = use_lab();
     let list = move |names: Vec<String>| {
         lab.with_untracked(|state| names.iter().map(|name| promise_name(state, name)).collect::<Vec<_>>().join("; "))
     };
-    let broken = Memo::new(move |_| session.progress.read().found.as_ref().map(|found| found.promise.clone()));
+    let is_broken = Memo::new(move |_| !session.progress.read().smaller.is_empty());
     move || {
-        let mut promise = session.promise.get()?;
+        let mut promise = session.promise.get().filter(|_| !is_broken.get())?;
         promise
             .checked
             .extend(session.options.read().checks_linearizability.then(|| history_promise(Level::Linearizable)));
-        let (checked, waived) = broken.get().map_or((promise.checked, promise.waived), |name| (vec![name], Vec::new()));
+        let LabPromise { checked, waived, .. } = promise;
         let checked = (!checked.is_empty()).then(|| view! { "Checked: "<b>{list(checked)}"."</b> });
         let waived = (!waived.is_empty()).then(|| format!(" Not promised with these settings: {}.", list(waived)));
         Some(view! { <p class="attack-checked">{checked}{waived}</p> })
@@ -248,9 +229,9 @@ fn Invariants(session: Session) -> impl IntoView {
     move || {
         let counted = session.promise.get().map(|it| it.invariants).filter(|all| !all.is_empty())?;
         Some(lab.with_untracked(|state| {
-            let item = |it: &InvariantView| view! { <li><b>{state.in_lesson_terms(it.name, &[])}": "</b>{it.description}"."</li> };
+            let item = |it: &InvariantView| view! { <li>{state.retell(it.description)}"."</li> };
             let items = state.snapshot.get().view.invariants.iter().filter(|it| counted.contains(&it.name)).map(item).collect_view();
-            view! { <details class="attack-promises"><summary>"The invariants in detail"</summary><ul>{items}</ul></details> }
+            view! { <details class="attack-promises"><summary>"What exactly is checked"</summary><ul>{items}</ul></details> }
         }))
     }
 }

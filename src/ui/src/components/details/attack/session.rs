@@ -15,7 +15,7 @@ use crate::components::attack::AttackWorker;
 use crate::components::context::LabContext;
 use crate::components::mounting::root_owner;
 
-const ATTACKED_RUN_NOTICE: &str = "The run that is attacked";
+const ATTACKED_RUN_NOTICE: &str = "the run that is attacked";
 
 #[derive(Default)]
 struct StoredSession(OnceCell<(Owner, Session)>);
@@ -120,6 +120,13 @@ impl Session {
         self.start_on_scenario(lab, run);
     }
 
+    /// Attacks the lab with the settings that fix it, and shows that run.
+    pub(super) fn start_on_fix(self, lab: LabContext, run: Scenario) {
+        self.shown_run.set(Some(String::new()));
+        self.start_on_scenario(lab, run);
+        self.shown_run.set(Some("the run with the fix".to_owned()));
+    }
+
     fn start_on_scenario(self, lab: LabContext, run: Scenario) {
         // The failure of an earlier attack would contradict this one's verdict.
         if self.shown_run.read_untracked().is_some() {
@@ -158,7 +165,7 @@ impl Session {
 
     /// Opens a run as it was tried: at its violation if it is the one that was shrunk, and otherwise at its end.
     pub(super) fn open_run(self, lab: LabContext, number: u32) {
-        let name = format!("Run {number}");
+        let name = format!("run {number}");
         let progress = self.progress.get_untracked();
         if let Some((_, code)) = progress.smaller.first().filter(|_| progress.runs.len() == number as usize) {
             self.open_encoded_run(lab, code, name);

@@ -189,6 +189,7 @@ pub(super) fn cause_chain_view(state: &LabState) -> Option<AnyView> {
         <div class="why" role="group" aria-label="Why" data-why=effect.id.0>
             <h3>"Why? "{narration_view(state, &effect.text)}</h3>
             <ol>{list(nearest)}{older}</ol>
+            {state.blame(effect.id).map(|blame| view! { <p class="is-conclusion">{narration_view(state, &blame.sentence)}</p> })}
         </div>
     };
     Some(view.into_any())

@@ -1,0 +1,180 @@
+//! The sentence under the picture.
+
+use labs::LessonSentence;
+use maud::{Markup, html};
+use model::headline::Headline;
+use model::view::{EventKind, EventView};
+use pictures::snapshot::Snapshot;
+use pictures::words;
+use reactive_graph::prelude::*;
+use sim::{EventId, Initiator};
+
+use crate::figure::narration::render_narration;
+use crate::lab::attempt::PASSED_NOTICE;
+use crate::lab::state::{EffectSummary, LabState};
+
+/// The most letters that fit under a picture in the usual font.
+const USUAL_LETTERS_MAX: usize = 118;
+/// The most that fit in a smaller font, which has room for another line.
+const LETTERS_MAX: usize = 175;
+
+/// Draws the latest notice, or else what is going on: in the lesson's narration or, once the reader has changed the
+/// run, in generated sentences. It is empty while the code that describes events is loading.
+pub(crate) fn render_status_line(state: &LabState) -> Markup {
+    let notice = state.feedback.notice.get();
+    let snapshot = state.snapshot.get();
+    let names = words::process_names(&snapshot.view);
+    if !notice.is_empty() && notice != PASSED_NOTICE {
+        return html! { (state.in_lesson_terms(&notice, &names)) };
+    }
+    if !state.playback.playing.get()
+        && let Some(verdict) = render_failure_verdict(state)
+    {
+        return verdict;
+    }
+    let now = snapshot.view.at;
+    let headline = state.headline(now);
+    let outcome = state.playback.experiment_outcome.borrow().clone().filter(|outcome| outcome.at == now);
+    let outcome = outcome.or_else(|| state.first_cut_sentence());
+    let broken = headline.as_ref().and_then(|headline| headline.violated_invariant).filter(|_| outcome.is_none());
+    let sentence = state
+        .lesson_sentence_at(now)
+        .filter(|sentence| broken.is_none() || headline.as_ref().is_some_and(|headline| headline.at <= sentence.at));
+    let lessons = outcome.as_ref().or(sentence);
+    if notice.is_empty()
+        && lessons.is_none()
+        && let Some(effect) = state.effect()
+    {
+        return render_effect(state, &effect, headline.as_ref(), &names);
+    }
+
+    let reached =
+        state.last_reached_goal_text().filter(|_| !notice.is_empty() && broken.is_none() && outcome.is_none());
+    let asks = state.event_to_explain(lessons.filter(|sentence| broken.is_none() || !sentence.why.is_empty()));
+    let has_just_acted = outcome.is_none()
+        && !state.playback.playing.get()
+        && state.with_script(|script| script.iter().any(|act| act.by == Initiator::Reader && act.at == now));
+    let promise = broken.filter(|_| notice.is_empty()).map(|invariant| state.promise_name(invariant));
+    let length = |text: Option<&String>| text.map_or(0, |text| text.chars().count());
+    let letters = length(lessons.map(|it| &it.text).or(headline.as_ref().map(|it| &it.text)))
+        + promise.as_ref().map_or(0, |name| name.chars().count() + "Broken promise: ".len());
+    html! {
+        (render_length_mark(letters))
+        @if let Some(promise) = promise { span.broken { "Broken promise: " (promise) "." } " " } @else if !notice.is_empty() { b { (notice) } " " }
+        @if let Some(goal) = reached {
+            "Goal reached: " (words::render_caption(goal)) "."
+        } @else {
+            (render_event_sentence(state, lessons, headline.as_ref(), &snapshot, &names))
+            @if has_just_acted { " Press Play to see what happens." }
+            (render_why_button(state, asks))
+        }
+    }
+}
+
+fn render_event_sentence(
+    state: &LabState,
+    lessons: Option<&LessonSentence>,
+    headline: Option<&Headline>,
+    snapshot: &Snapshot,
+    names: &[String],
+) -> Markup {
+    let last = snapshot.recent_events.last();
+    html! {
+        @if let Some(sentence) = lessons {
+            (words::render_caption(&sentence.text))
+        } @else if let Some(headline) = headline {
+            (render_narration(state, &headline.text, names))
+        } @else if last.is_some_and(|last| last.text.is_empty()) {
+        } @else if last.is_some_and(is_startup) {
+            @if snapshot.view.elects_by_vote && snapshot.leader().is_none() {
+                "The servers are up, but they haven’t elected a leader yet."
+            } @else {
+                "Everything is up and running."
+            }
+        } @else if let Some(last) = last {
+            (render_narration(state, &last.text, names)) "."
+        } @else {
+            "Nothing has happened yet. Press Play."
+        }
+    }
+}
+
+/// Says what the reader's change has done, with the headline if that adds something and there is room for it.
+fn render_effect(state: &LabState, effect: &EffectSummary, headline: Option<&Headline>, names: &[String]) -> Markup {
+    let told = |headline: &Headline| state.in_lesson_terms(&headline.text, names);
+    let letters_with = |text: &str| text.chars().count() + effect.sentence.chars().count();
+    let render = |text: &str| words::render_with_styled_names(text, names);
+    let compare =
+        html! { " " button.moment type="button" data-do="compare-baseline" disabled[!state.is_live()] { "Compare" } };
+
+    // A violation is told in full, even if nothing else fits.
+    if let Some((headline, invariant)) = headline.and_then(|headline| Some((headline, headline.violated_invariant?))) {
+        let is_readers = effect.broken_invariants.contains(&invariant);
+        let promise = [
+            if is_readers { "You broke a promise: " } else { "Broken promise: " },
+            &state.promise_name(invariant),
+            ".",
+        ]
+        .concat();
+        let (text, shows_effect) = (told(headline), |all: &str| !is_readers && letters_with(all) <= LETTERS_MAX);
+        let all = [promise.as_str(), &text].concat();
+        return html! {
+            (render_length_mark(if shows_effect(&all) { letters_with(&all) } else { all.chars().count() }))
+            span.broken { (promise) } " " (render(&text))
+            @if shows_effect(&all) { " " span.effect { (render(&effect.sentence)) } }
+            (render_why_button(state, state.event_to_explain(None))) (compare)
+        };
+    }
+
+    let is_echo =
+        |headline: &&Headline| effect.action_events.contains(&headline.event) && headline.text.starts_with("You ");
+    let echo = headline.filter(is_echo).filter(|_| !effect.has_mattered).map(told);
+    let news = headline.filter(|headline| !is_echo(headline) && headline.text != model::headline::NO_FAILURES_HEADLINE);
+    let news = news.map(told).filter(|text| letters_with(text) <= LETTERS_MAX);
+    let asks = news.as_ref().and_then(|_| state.event_to_explain(None)).or(effect.event_to_explain);
+    html! {
+        (render_length_mark(letters_with(echo.as_deref().or(news.as_deref()).unwrap_or_default())))
+        @if let Some(echo) = &echo { (render(echo)) " " }
+        span.effect { (render(&effect.sentence)) }
+        @if let Some(news) = &news { " " (render(news)) }
+        (render_why_button(state, asks)) (compare)
+    }
+}
+
+/// Tells the styles that the sentence needs a smaller font.
+fn render_length_mark(letters: usize) -> Markup {
+    html! { @if letters > USUAL_LETTERS_MAX { span.is-long {} } }
+}
+
+fn render_why_button(state: &LabState, event: Option<EventId>) -> Markup {
+    html! {
+        @if let Some(event) = event {
+            " " button.moment type="button" data-do="ask-why" data-event=(event.0) disabled[!state.is_live()] { "Why?" }
+        }
+    }
+}
+
+/// A process's start is the only step of a protocol that has no cause.
+fn is_startup(event: &EventView) -> bool {
+    event.kind == EventKind::OtherProtocolStep && event.cause.is_none()
+}
+
+/// Lists the missed goals, if a challenge's run has ended without passing.
+pub(crate) fn render_failure_verdict(state: &LabState) -> Option<Markup> {
+    let missed = state.missed_goal_texts();
+    (!missed.is_empty()).then(|| {
+        html! { b { "Not passed." } " Not achieved:" @for goal in missed { " “" (words::render_caption(goal)) "”." } }
+    })
+}
+
+#[cfg(test)]
+mod tests {
+    use crate::lab::fixture::{two_leaders_lab, unscripted_lab};
+
+    #[test]
+    fn a_cluster_without_a_leader_isnt_called_running() {
+        let state = unscripted_lab(two_leaders_lab(labs::Size::Small));
+        state.seek(model::testing::ms(50));
+        assert!(super::render_status_line(&state).into_string().contains("haven’t elected a leader"));
+    }
+}

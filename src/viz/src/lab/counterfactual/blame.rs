@@ -1,0 +1,83 @@
+//! Connects an event with the reader's change that it wouldn't have happened without.
+
+use model::view::EventView;
+use registry::Run;
+use sim::{Span, Time};
+
+use super::change::Change;
+
+/// An event would have happened anyway if the baseline has one like it within this time.
+const SAME_EVENT_WINDOW: Span = Span::from_millis(500);
+/// The most stretches of that length that are searched for a change's first consequence.
+const SEARCHED_WINDOWS_MAX: usize = 20;
+
+/// The change that an event wouldn't have happened without.
+#[derive(Clone, Debug)]
+pub struct Blame {
+    /// The events of its actions; none if the settings were changed.
+    pub actions: Vec<EventView>,
+    /// A sentence that says so.
+    pub sentence: String,
+}
+
+/// Returns an event's words without its durations, which differ with every change of timing.
+fn untimed_words(text: &str) -> Vec<&str> {
+    let mut words: Vec<&str> = Vec::new();
+    for word in text.split(' ') {
+        if matches!(word.trim_end_matches([',', ':', ';']), "ms" | "s" | "µs") {
+            words.pop();
+        } else {
+            words.push(word);
+        }
+    }
+    words
+}
+
+fn is_like(one: &EventView, other: &EventView) -> bool {
+    (one.process, one.kind) == (other.process, other.kind) && untimed_words(&one.text) == untimed_words(&other.text)
+}
+
+/// Returns the baseline's events from around a stretch of time. What came before the change is in both runs, and
+/// doesn't count.
+fn events_around(baseline: &mut Run, change: &Change, from: Time, to: Time, only_notable: bool) -> Vec<EventView> {
+    let (from, to) = ((from - SAME_EVENT_WINDOW).max(change.at), to + SAME_EVENT_WINDOW);
+    if baseline.simulated_until() < to {
+        baseline.seek(to);
+    }
+    if only_notable { baseline.notable_events(from, to) } else { baseline.events(from, to) }
+}
+
+/// Whether an event happens in a change's baseline too.
+pub(super) fn happens_anyway(event: &EventView, change: &Change, baseline: &mut Run) -> bool {
+    let others = events_around(baseline, change, event.at, event.at, event.kind.is_notable());
+    others.iter().any(|other| is_like(event, other))
+}
+
+/// Returns the first notable event after `after`, up to the cursor, that the baseline lacks.
+pub(super) fn first_consequence(
+    run: &Run,
+    after: &EventView,
+    change: &Change,
+    baseline: &mut Run,
+) -> Option<EventView> {
+    let starts = core::iter::successors(Some(after.at), |from| Some(*from + SAME_EVENT_WINDOW));
+    starts.take(SEARCHED_WINDOWS_MAX).take_while(|from| *from <= run.cursor_time()).find_map(|from| {
+        let to = (from + SAME_EVENT_WINDOW).min(run.cursor_time());
+        let others = events_around(baseline, change, from, to, true);
+        let mut caused =
+            run.notable_events(from, to).into_iter().filter(|event| event.id > after.id && event.cause.is_some());
+        caused.find(|event| !others.iter().any(|other| is_like(event, other)))
+    })
+}
+
+#[cfg(test)]
+mod tests {
+    use super::untimed_words;
+
+    #[test]
+    fn durations_dont_tell_events_apart_but_other_numbers_do() {
+        let timer = |term, ms| format!("D's timer runs out after {ms} ms: term {term}");
+        assert_eq!(untimed_words(&timer(2, 212)), untimed_words(&timer(2, 260)));
+        assert_ne!(untimed_words(&timer(2, 212)), untimed_words(&timer(3, 212)));
+    }
+}

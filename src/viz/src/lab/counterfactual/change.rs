@@ -1,0 +1,107 @@
+//! The reader's changes to a run, each with the scenario that leaves it out.
+
+use check::hunt::changes_setting;
+use model::Op;
+use model::scenario::Scheduled;
+use model::view::{EventKind, EventView};
+use registry::{Run, Scenario};
+use sim::{Action, Initiator, Span, Time};
+
+/// Actions this close together are one change, such as the cuts of one stroke.
+const GROUPING_WINDOW: Span = Span::from_millis(50);
+
+/// Some of the reader's actions, or their new settings.
+#[derive(Clone, Debug)]
+pub(crate) struct Change {
+    /// The actions; none if the settings were changed.
+    pub(crate) actions: Vec<Action<Op>>,
+    /// The time of the first action. Settings apply from the start.
+    pub(crate) at: Time,
+    /// The time of the last action.
+    pub(crate) last_at: Time,
+    /// The scenario without this change or any later one.
+    pub(crate) baseline: Scenario,
+}
+
+/// Whether an action of the reader's changes the system. A client's ordinary request only uses it, and stays in the
+/// baseline: a write after a cut is how a reader finds out what the cut did.
+fn is_change(scenario: &Scenario, scheduled: &Scheduled) -> bool {
+    let is_ordinary_request = matches!(&scheduled.action, Action::Request { op, .. } if !matches!(op, Op::Admin(_)))
+        && !changes_setting(scenario, scheduled);
+    scheduled.by == Initiator::Reader && !is_ordinary_request
+}
+
+fn changes_in(scenario: &Scenario) -> impl Iterator<Item = &Scheduled> {
+    scenario.script.iter().filter(|scheduled| is_change(scenario, scheduled))
+}
+
+/// Whether the reader has done the same to two scenarios, apart from ordinary requests.
+pub(crate) fn have_same_actions(one: &Scenario, other: &Scenario) -> bool {
+    changes_in(one).eq(changes_in(other))
+}
+
+impl Change {
+    /// Returns the changes in a run, oldest first. `before_settings` is the scenario before the settings were changed.
+    pub(super) fn find_all(scenario: &Scenario, before_settings: Option<&Scenario>) -> Vec<Self> {
+        let mut changes: Vec<Self> = Vec::new();
+        for (nth, next) in changes_in(scenario).enumerate() {
+            match changes.last_mut().filter(|change| next.at.since(change.at) < GROUPING_WINDOW) {
+                Some(change) => {
+                    change.actions.push(next.action.clone());
+                    change.last_at = next.at;
+                }
+                None => changes.push(Self::of_action(scenario, next, nth)),
+            }
+        }
+        changes.extend(before_settings.and_then(|before| Self::of_settings(scenario, before)));
+        changes
+    }
+
+    fn of_action(scenario: &Scenario, first: &Scheduled, earlier_count: usize) -> Self {
+        let (mut baseline, mut seen) = (scenario.clone(), 0);
+        baseline.script.retain(|scheduled| {
+            let is_counted = is_change(scenario, scheduled);
+            seen += usize::from(is_counted);
+            !is_counted || seen <= earlier_count
+        });
+        Self { actions: vec![first.action.clone()], at: first.at, last_at: first.at, baseline }
+    }
+
+    /// Another seed is only other luck, so the baseline has the same one.
+    fn of_settings(scenario: &Scenario, before: &Scenario) -> Option<Self> {
+        let by = |author| move |scheduled: &&Scheduled| scheduled.by == author;
+        let mut script: Vec<Scheduled> = before.script.iter().filter(by(Initiator::Lesson)).cloned().collect();
+        for action in scenario.script.iter().filter(by(Initiator::Reader)) {
+            script.insert(script.partition_point(|other| other.at <= action.at), action.clone());
+        }
+        let baseline = Scenario { script, seed: scenario.seed, until: scenario.until, ..before.clone() };
+        (baseline != *scenario && have_same_actions(scenario, before)).then(|| Self {
+            actions: Vec::new(),
+            at: Time::ZERO,
+            last_at: Time::ZERO,
+            baseline,
+        })
+    }
+
+    /// Returns the events of its actions, as far as they have been simulated.
+    pub(crate) fn events(&self, run: &Run) -> Vec<EventView> {
+        let mut events = if self.is_of_settings() { Vec::new() } else { run.reader_actions(self.at, self.last_at) };
+        if !self.actions.iter().any(|action| matches!(action, Action::Request { .. })) {
+            events.retain(|event| event.kind != EventKind::ClientOp);
+        }
+        events
+    }
+
+    pub(crate) fn is_of_settings(&self) -> bool {
+        self.actions.is_empty()
+    }
+
+    pub(crate) fn is_repair(&self) -> bool {
+        let is_repair = |action: &Action<Op>| !action.is_fault() && !matches!(action, Action::Request { .. });
+        !self.is_of_settings() && self.actions.iter().all(is_repair)
+    }
+
+    pub(crate) fn is_fault(&self) -> bool {
+        !self.is_of_settings() && self.actions.iter().all(Action::is_fault)
+    }
+}

@@ -1,0 +1,209 @@
+//! The sentences about a change and its effect.
+
+use core::mem::discriminant;
+
+use labs::Stake;
+use model::View;
+use model::headline::format_span;
+use model::view::EventView;
+use model::words::{capitalize, join_with_and, pluralize, spell_number, with_commas};
+use pictures::words::process_names;
+use sim::{Action, ProcessId, Span};
+
+use super::change::Change;
+use super::difference::Difference;
+use super::reason::Reason;
+use super::requests::{Fate, RequestDifference, StreamMeasure};
+use crate::lab::story_figures::FigureKind;
+
+/// The most machines that a sentence lists as the targets of a change.
+const TARGETS_MAX: usize = 3;
+
+/// The ways to refer to a change.
+#[derive(Clone, Debug)]
+pub(super) struct Wording {
+    /// `Because you crashed D`
+    because: String,
+    /// `crashing D`
+    noun: String,
+    /// The machines that it was done to; empty if it was done to links or messages.
+    targets: String,
+    names: Vec<String>,
+    /// Whether the picture is a scene without people, which doesn't label its clients `c1` and `c2`.
+    hides_clients: bool,
+}
+
+fn is_numbered_client(name: &str) -> bool {
+    name.strip_prefix('c').is_some_and(|number| number.parse::<u8>().is_ok())
+}
+
+/// Returns an action's verb phrase in the past tense and as a gerund, with `#` for its targets. A cut is just a cut.
+const fn verb_phrases(action: &Action<model::Op>) -> Option<[&'static str; 2]> {
+    Some(match action {
+        Action::Crash(_) | Action::CrashTorn { .. } => ["crashed #", "crashing #"],
+        Action::Restart(_) => ["restarted #", "restarting #"],
+        Action::Pause(_) => ["paused #", "pausing #"],
+        Action::Resume(_) => ["resumed #", "resuming #"],
+        Action::Wipe(_) => ["erased the disk of #", "erasing the disk of #"],
+        Action::SetFsync { .. } => ["changed the disk of #", "changing the disk of #"],
+        Action::Slow { ms_per_input: 0, .. } => ["sped # up", "speeding # up"],
+        Action::Slow { .. } => ["slowed # down", "slowing # down"],
+        Action::SetClock { .. } => ["changed the clock of #", "changing the clock of #"],
+        Action::Expire { .. } => ["fired the timer of #", "firing the timer of #"],
+        Action::Heal { .. } | Action::HealAll => ["healed the cut", "healing the cut"],
+        Action::Shape { .. } => ["changed the network", "changing the network"],
+        Action::DropMessage(_) => ["dropped that message", "dropping that message"],
+        Action::DelayMessage { .. } => ["delayed that message", "delaying that message"],
+        Action::DuplicateMessage(_) => ["duplicated that message", "duplicating that message"],
+        Action::Partition { .. } | Action::PartitionOneWay { .. } | Action::Isolate(_) | Action::Cut { .. } => {
+            return None;
+        }
+        Action::Request { .. } => return None,
+    })
+}
+
+const fn is_cut(action: &Action<model::Op>) -> bool {
+    matches!(
+        action,
+        Action::Partition { .. } | Action::PartitionOneWay { .. } | Action::Isolate(_) | Action::Cut { .. }
+    )
+}
+
+impl Wording {
+    pub(super) fn of(change: &Change, events: &[EventView], view: &View, stake: &Stake) -> Self {
+        let names = process_names(view);
+        let mut targets: Vec<&str> = Vec::new();
+        for name in events.iter().filter_map(|event| names.get(event.process?.index())) {
+            if !targets.contains(&name.as_str()) {
+                targets.push(name);
+            }
+        }
+        let targets = match targets.len() {
+            0 => String::new(),
+            1..=TARGETS_MAX => join_with_and(&targets),
+            count => pluralize(count as u64, "machine", "machines"),
+        };
+        let of_noun = |noun: &str| (["Because of ", noun].concat(), noun.to_owned());
+        let first = change.actions.first();
+        let is_one_kind = change.actions.iter().all(|action| first.map(verb_phrases) == Some(verb_phrases(action)));
+        let (because, noun) = match first.and_then(verb_phrases).filter(|_| is_one_kind) {
+            Some([past, gerund]) => {
+                (["Because you ", &past.replace('#', &targets)].concat(), gerund.replace('#', &targets))
+            }
+            None if !change.is_of_settings() && change.actions.iter().all(is_cut) => of_noun("your cut"),
+            None if change.actions.iter().all(|action| first.map(discriminant) == Some(discriminant(action))) => {
+                of_noun("your change")
+            }
+            None => of_noun("what you did"),
+        };
+        Self { because, noun, targets, names, hides_clients: stake.has_scene() && stake.people.names.is_empty() }
+    }
+
+    /// Returns the baseline's name: `Without crashing D`.
+    pub(super) fn without(&self) -> String {
+        ["Without ", &self.noun].concat()
+    }
+
+    fn name(&self, id: ProcessId) -> &str {
+        self.names.get(id.index()).map_or("", String::as_str)
+    }
+
+    /// Says what the change has done.
+    pub(super) fn describe(&self, difference: &Difference) -> String {
+        let because = &self.because;
+        let clause = match difference {
+            Difference::Figure { figure, baseline } => {
+                let joint = if figure.kind == FigureKind::Amount { "," } else { ":" };
+                return format!("{because}{joint} {}.", figure.phrase(*baseline));
+            }
+            Difference::Promise { invariant, violation: Some(_) } => format!("the promise “{invariant}” is broken"),
+            Difference::Promise { invariant, violation: None } => format!("the promise “{invariant}” still holds"),
+            Difference::Requests(requests) => self.describe_requests(requests),
+            Difference::Stream { measure, value, baseline, .. } => describe_stream(*measure, *value, *baseline),
+            Difference::Availability { is_available: false } => "no server can commit a write right now".to_owned(),
+            Difference::Availability { is_available: true } => "writes can be committed now".to_owned(),
+            Difference::Leader { leader, baseline } => {
+                format!("{} leads instead of {}", self.name(*leader), self.name(*baseline))
+            }
+            Difference::Copy { server, key, value, baseline } => match (self.name(*server), value, baseline) {
+                (server, Some(value), Some(baseline)) => {
+                    format!("{server}'s copy of {key} is {value} instead of {baseline}")
+                }
+                (server, Some(_), None) => format!("{server} has a copy of {key}"),
+                (server, None, _) => format!("{server} has no copy of {key}"),
+            },
+        };
+        format!("{because}, {clause}.")
+    }
+
+    fn describe_requests(&self, requests: &[RequestDifference]) -> String {
+        let Some(RequestDifference { fate, baseline, .. }) = requests.first() else { return String::new() };
+        let people: Vec<&str> = requests.iter().map(|request| self.name(request.client)).collect();
+        let is_anonymous = self.hides_clients && people.iter().any(|name| is_numbered_client(name));
+        let who = match people.len() {
+            1 if is_anonymous => "a client".to_owned(),
+            count if is_anonymous || count > TARGETS_MAX => pluralize(count as u64, "client", "clients"),
+            _ => join_with_and(&people),
+        };
+        match (fate, baseline) {
+            (Fate::Waiting, Fate::Unanswered) => format!("{who} would have given up by now, but kept waiting"),
+            (Fate::Waiting, _) => format!("there is still no answer for {who}. It would have come by now"),
+            (Fate::Unanswered, Fate::Waiting) => format!("{who} gave up, and would otherwise still be waiting"),
+            (Fate::Unanswered, Fate::Refused) => format!("{who} got no answer instead of a refusal"),
+            (Fate::Unanswered, _) => format!("{who} gave up without an answer"),
+            (Fate::Refused, Fate::Answered { .. }) => format!("{who} got a refusal instead of an answer"),
+            (Fate::Refused, _) => format!("{who} got a refusal instead of being left waiting"),
+            (Fate::Answered { .. }, Fate::Refused) => format!("{who} got an answer instead of a refusal"),
+            (Fate::Answered { .. }, Fate::Waiting | Fate::Unanswered) => {
+                format!("{who} got an answer instead of being left waiting")
+            }
+            (Fate::Answered { result, after }, Fate::Answered { result: other, after: usual }) => match (result, other)
+            {
+                (Some(result), Some(other)) if result != other => format!("{who} read {result} instead of {other}"),
+                _ => format!("{who} waited {} instead of {}", format_span(*after), format_span(*usual)),
+            },
+        }
+    }
+
+    /// Says why the change has done nothing.
+    pub(super) fn explain(&self, reason: &Reason) -> String {
+        let unnoticed = |why: &str| ["Nobody has noticed: ", why, "."].concat();
+        let subject = capitalize(&self.noun);
+        match reason {
+            Reason::Majority { leader, reached, voters } if reached == voters => {
+                unnoticed(&[self.name(*leader), " leads, and still reaches every server"].concat())
+            }
+            Reason::Majority { reached, voters, .. } => {
+                let [reached, voters] = [reached, voters].map(|count| spell_number(usize::from(*count), 9));
+                unnoticed(&format!("{reached} of {voters} are still a majority"))
+            }
+            Reason::NoMessageStopped if self.targets.is_empty() => unnoticed("no message has tried to cross your cut"),
+            Reason::NoMessageStopped => unnoticed(&["nothing has been sent to ", &self.targets, " since"].concat()),
+            Reason::NoRequests => "No client has noticed: there has been no request since.".to_owned(),
+            Reason::RequestsSucceed => "No client has noticed: their requests still succeed.".to_owned(),
+            Reason::RequestsFailAnyway => {
+                format!("{subject} has made no difference so far: as many requests would fail anyway.")
+            }
+            Reason::WithinChance => format!("{subject} has made little difference so far."),
+            Reason::Unknown => format!("{subject} has made no difference to the outcome so far."),
+        }
+    }
+}
+
+fn describe_stream(measure: StreamMeasure, value: u64, baseline: u64) -> String {
+    let count = |noun: &str, [one, many]: [&str; 2], otherwise: &str| match (value, baseline) {
+        (0, _) => format!("no {noun} {one}. Otherwise {} {otherwise}", with_commas(baseline)),
+        (1, 0) => format!("one {noun} {one}"),
+        (_, 0) => format!("{} {noun}s {many}", with_commas(value)),
+        (1, _) => format!("1 {noun} {one} instead of {}", with_commas(baseline)),
+        _ => format!("{} {noun}s {many} instead of {}", with_commas(value), with_commas(baseline)),
+    };
+    let [long, usual_long] = [value, baseline].map(|us| format_span(Span(us)));
+    match measure {
+        StreamMeasure::Failed => count("request", ["has failed", "have failed"], "would have"),
+        StreamMeasure::StaleReads => count("read", ["was stale", "were stale"], "would have been"),
+        StreamMeasure::Answered => count("request", ["has succeeded", "have succeeded"], "would have"),
+        StreamMeasure::LongestWait => format!("the longest wait has been {long} instead of {usual_long}"),
+        StreamMeasure::P99Latency => format!("the slowest 1% have taken {long} instead of {usual_long}"),
+    }
+}

@@ -1,0 +1,152 @@
+//! Single cases, with the words that a reader sees.
+
+use model::testing::ms;
+use reactive_graph::prelude::*;
+use sim::{Action, MessageSelector, ProcessId, Span, Time};
+
+use super::{effect, lab_numbered, opened};
+use crate::lab::comparison_targets::ComparisonTarget;
+use crate::lab::fixture::course_labs;
+use crate::lab::offers::Offer;
+use crate::lab::state::LabState;
+use crate::lab::tests::{begun, leader, quiet};
+
+fn server(state: &LabState, name: &str) -> ProcessId {
+    state.snapshot.get().view.nodes.iter().find(|node| node.name == name).unwrap().id
+}
+
+fn sentence_at(state: &LabState, at: u64) -> String {
+    state.seek(ms(at));
+    state.retell(&effect(state).unwrap().sentence)
+}
+
+fn followers(state: &LabState) -> Vec<ProcessId> {
+    (0..5).map(ProcessId).filter(|id| *id != leader(state)).collect()
+}
+
+#[test]
+fn a_crash_is_told_by_the_storys_figure_and_so_is_the_restart() {
+    let state = lab_numbered("11-1");
+    state.seek(ms(2_000));
+    state.crash_or_restart(server(&state, "DB"));
+    assert!(effect(&state).is_none(), "nothing can differ yet");
+    assert_eq!(sentence_at(&state, 6_000), "Because you crashed DB: 6 instead of 22 orders processed.");
+    state.crash_or_restart(server(&state, "DB"));
+    assert!(sentence_at(&state, 12_000).starts_with("Because you restarted DB: "));
+    assert!(sentence_at(&state, 5_000).starts_with("Because you crashed DB"), "before the restart, the crash counts");
+}
+
+#[test]
+fn only_the_crash_that_ends_the_majority_makes_a_difference() {
+    let mut lab = quiet();
+    lab.scenario.clients.clear();
+    let state = begun(lab);
+    state.seek(ms(1_000));
+    let others = followers(&state);
+    let sentences = [0, 1, 2].map(|nth| {
+        state.crash_or_restart(others[nth]);
+        sentence_at(&state, 3_000 + 2_000 * nth as u64)
+    });
+    assert_eq!(sentences[0], "Nobody has noticed: four of five are still a majority.");
+    assert_eq!(sentences[1], "Nobody has noticed: three of five are still a majority.");
+    assert!(sentences[2].ends_with(", no server can commit a write right now."), "{}", sentences[2]);
+}
+
+#[test]
+fn a_setting_is_compared_with_the_settings_before_the_first_of_several_changes() {
+    let state = lab_numbered("2-1");
+    state.seek(ms(1_000));
+    state.set_setting("app.idempotency_keys", "true").unwrap();
+    assert_eq!(sentence_at(&state, 1_000), "Because of your change, her card was charged 30 instead of 60.");
+    state.set_setting("app.pool", "3").unwrap();
+    assert_eq!(sentence_at(&state, 1_000), "Because of your change, her card was charged 30 instead of 60.");
+    state.reset();
+    assert!(effect(&state).is_none());
+}
+
+#[test]
+fn a_request_after_a_fault_is_in_both_runs() {
+    let state = lab_numbered("13-6");
+    state.crash_or_restart(server(&state, "A"));
+    assert!(sentence_at(&state, 100).starts_with("Nobody has noticed"));
+    state.send_write_request();
+    assert_eq!(
+        sentence_at(&state, 400),
+        "Because you crashed A, there is still no answer for Mia. It would have come by now."
+    );
+}
+
+#[test]
+fn a_message_that_is_a_moment_late_changes_only_the_timing() {
+    let mut told = Vec::new();
+    for block in course_labs().filter(|block| block.lab.challenge.is_none()) {
+        let state = opened(block);
+        state.seek(Time(block.lab.poster.0 / 2));
+        let Some(message) = state.snapshot.get().view.messages.first().map(|message| message.id) else { continue };
+        assert!(state.apply_action(Action::DelayMessage { selector: MessageSelector::Id(message), delay: Span(50) }));
+        state.seek(state.now() + Span(block.lab.poster.0 / 2).max(Span::from_millis(500)));
+        told.push(
+            effect(&state)
+                .filter(|effect| effect.finding.is_ok())
+                .map(|it| format!("{}: {}", block.lab.number, it.sentence)),
+        );
+    }
+    assert!(told.len() > 20, "only {} labs had a message in flight", told.len());
+    assert_eq!(told.into_iter().flatten().collect::<Vec<_>>(), [""; 0]);
+}
+
+#[test]
+fn why_leads_from_an_election_back_to_the_restart_that_allowed_it() {
+    let state = begun(quiet());
+    state.seek(ms(1_000));
+    let (old, others) = (leader(&state), followers(&state));
+    for id in [old, others[0], others[1]] {
+        state.crash_or_restart(id);
+    }
+    state.seek(ms(2_000));
+    state.crash_or_restart(others[0]);
+    state.seek(ms(4_000));
+    let events = state.with_run(|run| run.notable_events(ms(2_000), ms(4_000)));
+    let election = events.iter().find(|event| event.text.contains("becomes leader")).unwrap();
+    let answer = state.short_answer(election.id);
+    assert!(answer.events.iter().any(|event| event.text.starts_with("You restart")), "{:?}", answer.events);
+    assert_eq!(answer.events.last(), Some(election));
+}
+
+#[test]
+fn why_doesnt_blame_the_reader_for_what_the_lesson_does() {
+    let state = crate::lab::tests::parted();
+    state.seek(ms(1_000));
+    state.apply_action(Action::SetClock { target: ProcessId(0).into(), change: sim::ClockChange::Step(1_000) });
+    state.seek(ms(5_000));
+    let events = state.with_run(|run| run.notable_events(ms(3_000), ms(5_000)));
+    let election = events.iter().find(|event| event.text.contains("becomes leader")).unwrap();
+    assert!(state.blame(election.id).is_none());
+}
+
+#[test]
+fn a_baseline_catches_up_in_slices_and_can_be_shown() {
+    let state = begun(quiet());
+    state.seek(ms(5_000));
+    state.crash_or_restart(leader(&state));
+    state.seek(ms(6_000));
+    assert!(state.compute_effect().is_none() && state.advance_baseline(|| true), "it has five seconds to simulate");
+    assert!(effect(&state).is_some());
+    state.compare_with(&ComparisonTarget::Baseline);
+    let pair = state.comparison.runs.get().unwrap();
+    assert!(pair.runs[1].name.starts_with("Without crashing "), "{}", pair.runs[1].name);
+    assert_eq!(pair.divergence.as_ref().map(|divergence| divergence.at), Some(ms(5_000)));
+}
+
+#[test]
+fn no_fault_is_offered_at_the_end_or_in_a_challenge_that_allows_none() {
+    let state = begun(quiet());
+    assert_eq!(state.offers_for_server(ProcessId(0)), [Offer::Crash, Offer::Pause, Offer::CutOff]);
+    state.seek(state.lab().scenario.until);
+    assert!(state.offers_for_server(ProcessId(0)).is_empty());
+    assert!(state.refusal_of_faults().unwrap().contains("Rewind"));
+
+    let state = lab_numbered("13-7");
+    assert!(state.offers_for_server(ProcessId(0)).is_empty());
+    assert_eq!(state.refusal_of_faults().unwrap(), "This challenge allows no faults.");
+}

@@ -1,0 +1,30 @@
+//! What a lab says about the reader's own changes.
+
+mod cases;
+mod every_lab;
+mod recount;
+
+use labs::Lab;
+
+use super::begun;
+use crate::lab::counterfactual::Effect;
+use crate::lab::fixture::course_labs;
+use crate::lab::state::LabState;
+
+fn opened(block: &course::LabBlock) -> LabState {
+    let mut state = begun(Lab { challenge: None, ..block.lab.clone() });
+    state.set_lesson_text(block.lesson_text.clone());
+    state.start_challenge(block.lab.challenge.clone());
+    state.rebuild_snapshot();
+    state
+}
+
+fn lab_numbered(number: &str) -> LabState {
+    opened(course_labs().find(|block| block.lab.number == number).unwrap())
+}
+
+/// Returns the effect once the baseline has caught up.
+fn effect(state: &LabState) -> Option<Effect> {
+    assert!(!state.advance_baseline(|| false));
+    state.compute_effect()
+}
