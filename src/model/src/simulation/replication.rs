@@ -140,7 +140,7 @@ impl ViewBuilder<'_, dyn Logs> {
         let longest = view.nodes.iter().map(|node| node.log.last_index).max().unwrap_or(0);
         let leader = view.newest_leader();
         let mut replicas: Vec<_> = view.nodes.iter().map(|node| self.replica(node, leader, longest)).collect();
-        let missing = self.missing_writes(view, leader);
+        let (missing, last_fault) = (self.missing_writes(view, leader), self.last_crash_or_cut());
         for (replica, node) in replicas.iter_mut().zip(&view.nodes) {
             replica.decision = self.decision(node, replica.election);
             replica.latency_to_leader = self.latency_to_leader(view, node, replica.election);
@@ -153,6 +153,8 @@ impl ViewBuilder<'_, dyn Logs> {
                 *was_acked =
                     write.is_some() || self.acked_places(self.now).any(|place| place == (entry.index, entry.epoch));
             }
+            let is_harmless = |one: &RemovedEntry| one.is_overwritten && !one.was_acked && !one.entry.committed;
+            replica.removed.retain(|one| one.removed_at >= last_fault || !is_harmless(one));
         }
         let key_indexes = self.key_indexes(view, &replicas, longest);
         let known_commits: Vec<_> =
@@ -168,6 +170,14 @@ impl ViewBuilder<'_, dyn Logs> {
         }
         let acks_unsynced_entries = view.nodes.iter().any(|node| node.machine.fsync_lies);
         ReplicationView { key_indexes, replicas, acks_unsynced_entries, ..ReplicationView::default() }
+    }
+
+    /// Returns the time of the latest crash or cut up to the cursor, or else the start.
+    fn last_crash_or_cut(&self) -> Time {
+        let mut crashes = self.record.log_removals.iter().filter(|one| !one.is_truncation).map(|one| one.at);
+        let mut cuts = self.record.cuts.iter().map(|cut| cut.from);
+        let is_past = |at: &Time| *at <= self.now;
+        crashes.rfind(is_past).max(cuts.rfind(is_past)).unwrap_or(Time::ZERO)
     }
 
     /// Returns the index and epoch of the acknowledged writes among the last operations invoked by `until`, newest
@@ -321,6 +331,7 @@ impl ViewBuilder<'_, dyn Logs> {
                         RemovedEntry {
                             entry: entry.clone(),
                             is_overwritten: removal.is_truncation,
+                            removed_at: removal.at,
                             was_acked: false,
                             lost_acked_write: None,
                         },

@@ -1,6 +1,6 @@
 //! A replicated log at one moment: who leads or votes, and how the servers' logs differ.
 
-use sim::{EventId, ProcessId, Span};
+use sim::{EventId, ProcessId, Span, Time};
 
 use super::LogCell;
 use crate::collections::members::Members;
@@ -41,7 +41,7 @@ pub struct ReplicaView {
     pub committed_anywhere: u64,
     /// The last index that would survive a crash.
     pub synced_index: u64,
-    /// Recent entries that it once had and has not got back.
+    /// Recent entries that it once had and has not got back. A harmless overwrite is listed until the next crash or cut.
     pub removed: Vec<RemovedEntry>,
     /// The leader's `nextIndex` for it, while the leader is looking for the last entry that they share.
     pub probed_index: Option<u64>,
@@ -194,6 +194,8 @@ pub struct RemovedEntry {
     pub entry: LogCell,
     /// Whether a leader had it removed. Otherwise it was lost in a crash, or with its disk.
     pub is_overwritten: bool,
+    /// The time at which it was removed.
+    pub removed_at: Time,
     /// Whether a client was told that it is written.
     pub was_acked: bool,
     /// The invocation of its write, if that was acknowledged and the newest leader lacks it.

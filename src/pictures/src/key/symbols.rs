@@ -306,7 +306,7 @@ impl LegendSymbol {
             Self::WorkingLink => (html! { g.is-related { path.link d="M-10 0H10" {} } }, "working link"),
             Self::Epochs => (
                 html! { @for (epoch, x) in [(1, -9), (2, 0)] { g.cell.is-known.(epoch_class(epoch)) { rect x=(x) y="-7" width="9" height="14" {} } } },
-                voting("colour = term", "colour = epoch"),
+                voting("new term, new colour", "new epoch, new colour"),
             ),
             Self::CutLink if has_rows => (html! { g.is-severed { path.link d="M-11 0H11" {} } }, "cut link"),
             Self::CutLink => (html! { path.link d="M-11 0h7m8 0h7" {} path.break d="M-4-5V5M4-5V5" {} }, "cut link"),
@@ -329,7 +329,7 @@ impl LegendSymbol {
                 (html! { (draw_cell("cell is-held")) path.cell-foot d="M-8 0H8V6H-8Z" {} }, "not committed")
             }
             Self::Untold => {
-                (html! { (draw_cell("cell is-held")) path.is-untold d="M-9-7h11l-11 11Z" {} }, "not told of commit")
+                (html! { (draw_cell("cell is-held")) path.is-untold d="M-9-7h11l-11 11Z" {} }, "committed elsewhere")
             }
             Self::Unapplied => (
                 html! { (draw_cell("cell value")) g.is-plain { path.is-untold d="M-9-7h11l-11 11Z" {} } },

@@ -1,6 +1,7 @@
 //! The stage's layout: pure geometry computed from a [`View`], independent of elements, colours and protocols.
 
 mod arrangement;
+mod detour;
 pub(crate) mod names;
 mod partition;
 mod ring;
@@ -10,11 +11,12 @@ mod topology;
 use core::cell::Cell;
 
 use model::View;
-use model::view::{LinkView, MessageView, Status};
+use model::view::{LinkView, MessageView};
 use sim::{EventId, Initiator, LinkOverride, ProcessId, Time};
 
 use self::arrangement::point_on_bent_line;
 pub(crate) use self::arrangement::{Arrangement, ProcessArea, Route};
+use self::detour::Detour;
 pub use self::partition::{centre_of, connected_components};
 use self::partition::{cut_lines, place_side_labels, separating_line};
 use self::ring::{ClientLayout, fitted_radius, place_clients, place_crowd, place_nodes_on_ring};
@@ -136,6 +138,8 @@ pub struct LinkGeometry {
     pub cut_position: f32,
     /// The offset of its middle from the straight line.
     pub bend: Point,
+    /// Its way around the end of a cut that doesn't sever it.
+    pub(crate) detour: Option<Detour>,
 }
 
 impl LinkGeometry {
@@ -154,13 +158,21 @@ impl LinkGeometry {
             to,
             cut_position: 0.5,
             bend: Point::default(),
+            detour: None,
         }
     }
 
     /// Approximates it with four straight segments.
     pub(crate) fn segments(&self) -> impl Iterator<Item = (Point, Point)> {
-        let at = |quarter: u8| point_on_bent_line(self.from, self.to, self.bend, f32::from(quarter) / 4.0);
+        let at = |quarter: u8| match &self.detour {
+            Some(detour) => detour.0[usize::from(quarter)],
+            None => point_on_bent_line(self.from, self.to, self.bend, f32::from(quarter) / 4.0),
+        };
         (0..4).map(move |quarter| (at(quarter), at(quarter + 1)))
+    }
+
+    pub(crate) fn is_straight(&self) -> bool {
+        self.bend == Point::default() && self.detour.is_none()
     }
 }
 
@@ -304,11 +316,10 @@ impl Layout {
         }
     }
 
-    /// Whether two views have the same layout: nothing was cut, healed or crashed, and clients talk to the same
+    /// Whether two views have the same layout: nothing was cut or healed, and clients talk to the same
     /// servers.
     pub(crate) fn has_same_layout(old: &View, new: &View) -> bool {
-        let hidden =
-            |view: &View| view.nodes.iter().map(|node| (node.hidden, node.status == Status::Down)).collect::<Vec<_>>();
+        let hidden = |view: &View| view.nodes.iter().map(|node| node.hidden).collect::<Vec<_>>();
         let asked = |view: &View| view.clients.iter().map(|client| client.target_server).collect::<Vec<_>>();
         busy_client_links(old) == busy_client_links(new)
             && asked(old) == asked(new)
@@ -337,6 +348,15 @@ impl Layout {
 
     fn link_geometry(&self, l: &LinkView) -> Option<LinkGeometry> {
         let (a, b) = (*self.positions.get(l.a.index())?, *self.positions.get(l.b.index())?);
+        let servers = self.label_sides.len();
+        let is_working_client_link = l.b.index() >= servers && !l.is_cut();
+        if self.rows.is_some() && is_working_client_link && self.cuts.iter().any(|cut| cut.separates(a, b)) {
+            // It arrives on the client's side of the ring's middle, clear of the notes at the picture's edges.
+            let edge =
+                point(a.x - 0.8 * self.link_end_radius(), a.y + (0.6 * self.link_end_radius()).copysign(b.y - a.y));
+            let detour = Detour::between(edge, b, l.b.index() - servers, self.link_end_radius_of(l.b));
+            return Some(LinkGeometry { detour: Some(detour), ..LinkGeometry::of(l, servers, edge, detour.0[4]) });
+        }
         let length = a.distance(b).max(1.0);
         let (from, to) =
             (a.lerp(b, self.link_end_radius_of(l.a) / length), b.lerp(a, self.link_end_radius_of(l.b) / length));
@@ -346,7 +366,7 @@ impl Layout {
         Some(LinkGeometry {
             cut_position: crossing,
             bend: self.client_link_bend(l.a, l.b),
-            ..LinkGeometry::of(l, self.label_sides.len(), from, to)
+            ..LinkGeometry::of(l, servers, from, to)
         })
     }
 
@@ -357,6 +377,10 @@ impl Layout {
 
     /// Returns the position of a message at fraction `part` of its link.
     pub fn point_on_link(&self, from: ProcessId, to: ProcessId, part: f32) -> Point {
+        if let Some(detour) = self.detour_between(from, to) {
+            // A message keeps clear of both ends.
+            return detour.point_at(0.05 + 0.9 * if from < to { part } else { 1.0 - part });
+        }
         let (a, b) = (self.position(from), self.position(to));
         let length = a.distance(b).max(1.0);
         // A message keeps clear of the processes, so that it doesn't cover their text.
@@ -368,6 +392,11 @@ impl Layout {
         let of_link = (clear + (free - 2.0 * clear) * part) / free.max(1.0);
         let share = 4.0 * of_link * (1.0 - of_link);
         point(at.x + bend.x * share, at.y + bend.y * share)
+    }
+
+    fn detour_between(&self, one: ProcessId, other: ProcessId) -> Option<Detour> {
+        self.rows?;
+        self.links.iter().find(|link| (link.a, link.b) == (one.min(other), one.max(other)))?.detour
     }
 
     /// Returns how far the middle of a client's link is moved aside, so that it doesn't pass behind another server.
@@ -405,7 +434,7 @@ impl Layout {
         if let Some(arrangement) = &self.arrangement {
             return arrangement.message_point_at(message, if gone > 0.02 { gone } else { 0.5 }).unwrap_or_default();
         }
-        if gone > 0.02 {
+        if gone > 0.02 || self.detour_between(message.from, message.to).is_some() {
             return self.point_on_link(message.from, message.to, gone);
         }
         let (a, b) = (message.from.min(message.to), message.from.max(message.to));

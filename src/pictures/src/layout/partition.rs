@@ -77,7 +77,7 @@ pub(super) fn cut_lines(
                 let (from, to) = if !is_free(from, to) && is_free(to, from) { (to, from) } else { (from, to) };
                 (clip_end(to, from, frame, -4.0), clip_end(from, to, frame, 14.0), None)
             }
-            (None, &[one]) if clients.iter().all(|(_, is_inside)| !is_inside) => {
+            (None, &[one]) if clients.iter().all(|(_, is_inside)| !is_inside) && !is_reached_by_client(view, one) => {
                 (at[one.index()], at[one.index()], Some(ring * 1.2 + 16.0))
             }
             (None, _) => return None,
@@ -124,6 +124,10 @@ pub(super) fn cut_lines(
         marks.extend(view.cuts.last().and_then(|c| mark(c, &parts[0])));
     }
     marks
+}
+
+fn is_reached_by_client(view: &View, server: ProcessId) -> bool {
+    view.links.iter().any(|link| link.a == server && link.b.index() >= view.nodes.len() && !link.is_cut())
 }
 
 /// Returns where a line that runs towards `to` comes within `inset` of the picture's edge, or else `to`.

@@ -6,6 +6,7 @@
 use model::View;
 use sim::ProcessId;
 
+use super::detour::{SHORTENED_CUT_X, is_passed_by_client};
 use super::names::radius_for_names;
 use super::partition::{connected_components, one_way_origin};
 use super::ring::linked_servers;
@@ -144,7 +145,7 @@ pub(super) fn lay_out(view: &View, frame: Viewport) -> Layout {
     };
     let border = if has_halves { cuts.pop() } else { None };
     let (invited_cut, region_border) = if frame.invites_cut { (border, None) } else { (None, border) };
-    let cuts: Vec<_> = cuts.into_iter().filter_map(line).collect();
+    let mut cuts: Vec<_> = cuts.into_iter().filter_map(line).collect();
     let clients = place_clients(view, &at, &groups, &spans);
     let (highest, lowest) = if clients.len() <= 2 || clients.len() == 3 && row >= 52.0 {
         (CLIENT_NOTE_HEIGHT, height - CLIENT_NOTE_HEIGHT)
@@ -160,6 +161,9 @@ pub(super) fn lay_out(view: &View, frame: Viewport) -> Layout {
         point(at.x, at.y + most.max(0.0).copysign(shift))
     };
     at.extend(clients.iter().map(shifted));
+    for cut in cuts.iter_mut().filter(|cut| is_passed_by_client(view, &at, cut.from.y)) {
+        cut.from.x = SHORTENED_CUT_X;
+    }
     let rows = Some(RowLayout { top, height: row, log_left, log_right: width - 5.0, region_border, invited_cut });
     Layout {
         viewport: frame,
@@ -276,7 +280,16 @@ fn place_clients(view: &View, servers: &[Point], groups: &[Vec<ProcessId>], span
             };
             let distance = |side: &usize| {
                 let (from, to) = spans[*side];
-                (wish - wish.clamp(from, to)).abs() + if reaches(&groups[*side]) { 0.0 } else { 1e4 }
+                // Between two cuts there is little room for its note.
+                let is_inner = (1..groups.len() - 1).contains(side);
+                let penalty = if !reaches(&groups[*side]) {
+                    1e4
+                } else if is_inner {
+                    1e3
+                } else {
+                    0.0
+                };
+                (wish - wish.clamp(from, to)).abs() + penalty
             };
             ((0..groups.len()).min_by(|a, b| distance(a).total_cmp(&distance(b))).unwrap_or(0), wish)
         })

@@ -17,6 +17,7 @@ fn ids(list: &[u8]) -> Vec<ProcessId> {
 fn a_pointer_means_the_nearest_link() {
     let link = |a: u8, b: u8, client, from, to| LinkGeometry {
         bend: Point::default(),
+        detour: None,
         a: ProcessId(a),
         b: ProcessId(b),
         is_client_link: client,

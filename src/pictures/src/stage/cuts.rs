@@ -20,6 +20,9 @@ pub(super) fn cut_keys(pic: &Picture) -> Vec<(u32, u64)> {
                 i as u64,
                 pic.layout.cuts.len() as u64,
                 u64::from(c.one_way_origin.is_some()),
+                c.strokes_between(&pic.layout.links)
+                    .iter()
+                    .fold(0, |all, (_, to)| fingerprint(&[all, hash_point(*to)])),
             ]),
         )
     };
@@ -68,7 +71,7 @@ pub(super) fn draw_cut(pic: &Picture, nth: usize, canvas: &mut Canvas) -> Markup
             let r = Coord(r);
             format!("M{} {}m-{r} 0a{r} {r} 0 1 1 0 .1Z", Coord(mark.from.x), Coord(mark.from.y))
         }
-        None => line_path(mark.from, mark.to),
+        None => mark.strokes_between(&pic.layout.links).into_iter().map(|(from, to)| line_path(from, to)).collect(),
     };
     html! {
         g.cut data-cutline {
@@ -78,7 +81,7 @@ pub(super) fn draw_cut(pic: &Picture, nth: usize, canvas: &mut Canvas) -> Markup
                 (draw_scissors(mark.from, mark.to))
                 (draw_one_way_arrowhead(mark))
                 circle.hit.is-scissors data-heal cx=(Coord(mark.to.x)) cy=(Coord(mark.to.y)) r="20" { title { "Heal this cut" } }
-                @if pic.is_hero && nth == 0 && pic.layout.rows.is_some() { (draw_cut_to_title(mark.from)) }
+                @if pic.is_hero && nth == 0 && pic.layout.rows.is_some() && mark.from.x < 0.0 { (draw_cut_to_title(mark.from)) }
             }
             path.link-hit data-heal d=(path) {}
         }

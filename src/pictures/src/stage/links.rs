@@ -126,6 +126,9 @@ fn draw_batched_links(pic: &Picture) -> Markup {
 
 /// Returns a link's path without a gap.
 fn link_path(link: &LinkGeometry) -> String {
+    if link.detour.is_some() {
+        return link.segments().map(|(from, to)| line_path(from, to)).collect();
+    }
     let bend = link.bend;
     if bend == Point::default() {
         return line_path(link.from, link.to);
@@ -145,6 +148,8 @@ fn cut_tick_path(link: &LinkGeometry, at: Point) -> String {
 fn draw_individual_link(pic: &Picture, mark: &LinkGeometry, canvas: &mut Canvas) -> Markup {
     if pic.layout.has_ring() {
         canvas.avoid_line(mark.from, mark.to);
+    } else if mark.detour.is_some() {
+        mark.segments().for_each(|(from, to)| canvas.avoid_line(from, to));
     }
     if shows_quality_labels(pic, mark) {
         add_quality_labels(mark, canvas);

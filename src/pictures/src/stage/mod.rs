@@ -7,6 +7,8 @@ mod cuts;
 mod items;
 mod links;
 mod sides;
+#[cfg(test)]
+mod tests;
 
 use std::sync::Arc;
 

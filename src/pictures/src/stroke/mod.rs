@@ -86,7 +86,7 @@ fn outline(layout: &Layout, link: &LinkGeometry) -> Vec<(Point, Point)> {
         Some(_) => (link.from, link.to),
         None => (layout.position(link.a), layout.position(link.b)),
     };
-    if link.bend == Point::default() {
+    if link.is_straight() {
         return vec![(start, end)];
     }
     let mut segments = vec![(start, link.from), (link.to, end)];

@@ -16,6 +16,8 @@ use crate::number::Coord;
 
 /// The width of the disk label, left of the logs.
 pub(super) const DISK_LABEL_WIDTH: f32 = 32.0;
+/// The space between the outline of an empty slot and its words.
+const SLOT_PADDING: f32 = 2.0;
 
 /// Whether an entry was confirmed, or was lost and not just overwritten.
 pub(crate) const fn is_harmful_removal(removed: &RemovedEntry) -> bool {
@@ -138,12 +140,12 @@ impl ReplicaScene {
             html! {
                 g.no-value.is-needed[is_needed] {
                     (cells.rect(canvas, left, right))
-                    (cells.draw_text(canvas, (left, right), style, wordings))
+                    (cells.draw_text(canvas, (left + SLOT_PADDING, right - SLOT_PADDING), style, wordings))
                 }
             }
         };
         if self.is_refused_for_short_log(node) && self.columns.iter().any(|it| it.is_full && it.first == last + 1) {
-            return slot(self.entry_left_edge(last + 2), true, &["missing", "behind", "–"]);
+            return slot(self.entry_left_edge(last + 2), true, &["missing", "behind", "gap", "–"]);
         }
         if let Some(newest) = self
             .leader_last_index_if_behind(node)

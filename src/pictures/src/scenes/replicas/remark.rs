@@ -184,8 +184,8 @@ impl ReplicaScene {
             {
                 let index = replica.committed_anywhere.to_string();
                 LogAnnotation::plain(&[
-                    &["not told yet that entry ", &index, " is committed"],
-                    &["not told of the commit"],
+                    &["doesn’t know yet that entry ", &index, " is committed"],
+                    &["unaware of the commit"],
                 ])
             }
             _ => self.probed_index(node).map_or_else(LogAnnotation::default, |next| {

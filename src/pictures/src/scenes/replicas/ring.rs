@@ -17,6 +17,10 @@ use crate::number::{Coord, sin_cos};
 
 /// The width of an abbreviated name, in rows that have no rings.
 const SHORT_NAME_WIDTH: f32 = 90.0;
+/// The distance from a ring's centre down to the baseline of its epoch.
+const EPOCH_BASELINE: f32 = 11.5;
+/// Half of the width of a ring's heaviest stroke, which shows a candidate's votes.
+const RING_HALF_STROKE: f32 = 2.5;
 
 /// Returns each server's name as its ring shows it.
 pub(super) fn abbreviations(view: &View, layout: &Layout) -> Vec<String> {
@@ -29,8 +33,8 @@ pub(super) fn abbreviations(view: &View, layout: &Layout) -> Vec<String> {
 /// Whether the latest epoch fits under the name in a ring.
 pub(super) fn has_room_for_epoch(view: &View, layout: &Layout) -> bool {
     let label = epoch_ring_label(view.epoch_word, view.nodes.iter().map(|node| node.epoch).fold(1, u64::max));
-    layout.ring_radius >= 22.0
-        && layout.viewport.metrics().width(TextStyle::PLAIN, &label) <= 2.0 * layout.ring_radius - 7.0
+    let corner = point(layout.viewport.metrics().width(TextStyle::PLAIN, &label) / 2.0, EPOCH_BASELINE);
+    layout.ring_radius >= 22.0 && corner.distance(Point::default()) <= layout.ring_radius - RING_HALF_STROKE
 }
 
 impl ReplicaScene {

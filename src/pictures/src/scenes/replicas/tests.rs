@@ -603,3 +603,36 @@ fn the_lowest_servers_brackets_stay_in_the_picture() {
     let reach: f32 = path.split_once('-').unwrap().0.parse().unwrap();
     assert!(picture.layout.position(E).y + reach <= 240.0);
 }
+
+#[test]
+fn a_harmless_overwrite_is_dropped_at_the_next_fault_and_a_harmful_one_is_kept() {
+    for fault in [Action::Isolate(E.into()), Action::Crash(E.into())] {
+        let state = course_lab("two-leaders");
+        state.seek(ms(6_000));
+        assert!(drawn(&state).contains("data-removed"));
+        assert!(state.apply_action(fault));
+        assert!(!drawn(&state).contains("data-removed"));
+    }
+    let state = course_lab("on-a-majority");
+    state.seek(ms(1_200));
+    assert_eq!(drawn(&state).matches("data-removed").count(), 2, "the lesson's faults come before the overwrite");
+    let state = solved_challenge_lab("lose-one");
+    state.seek(ms(2_000));
+    assert!(state.apply_action(Action::Isolate(B.into())));
+    assert!(drawn(&state).contains("data-removed"));
+}
+
+#[test]
+fn a_term_is_written_in_a_ring_only_if_it_clears_the_stroke() {
+    let state = course_lab("two-leaders");
+    let frame = Viewport::WIDE.with_layout(LayoutKind::Rows, 630, 385);
+    let has_term_in_ring = |text: &str| {
+        let markup = Picture::of(&state.facts(), frame, None).draw_svg("").into_string();
+        markup.split("class=\"nodes\"").nth(1).unwrap().contains(&format!(">{text}<"))
+    };
+    state.seek(ms(6_000));
+    assert!(has_term_in_ring("term 3") && state.apply_action(Action::Isolate(E.into())));
+    state.seek(ms(9_000));
+    let term = state.snapshot().view.nodes[E.index()].epoch;
+    assert!(term >= 10 && !has_term_in_ring(&format!("term {term}")), "{term}");
+}
