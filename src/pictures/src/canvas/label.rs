@@ -27,8 +27,10 @@ pub struct Label {
     pub(super) priority: Priority,
     pub(super) area: Option<Rect>,
     pub(super) max_width: f32,
+    pub(super) spare_width: f32,
     pub(super) can_truncate: bool,
     pub(super) can_slide: bool,
+    pub(super) shrinks_for_lines: bool,
     pub(super) is_badge: bool,
     pub(super) data: Option<String>,
     pub(super) counter: Option<u8>,
@@ -48,8 +50,10 @@ impl Label {
             priority: Priority::Normal,
             area: None,
             max_width: f32::MAX,
+            spare_width: 0.0,
             can_truncate: false,
             can_slide: false,
+            shrinks_for_lines: false,
             is_badge: false,
             data: None,
             counter: None,
@@ -64,6 +68,11 @@ impl Label {
             Rc::make_mut(&mut self.wordings).push(wording);
         }
         self
+    }
+
+    /// Adds the same words in two lines, which it takes if one line would cross a line of the picture.
+    pub(crate) fn or_wrapped(self, style: TextStyle, text: &str) -> Self {
+        Self { shrinks_for_lines: true, ..self.or(Wording::in_two_lines(style, text)) }
     }
 
     /// Cuts the last wording with an ellipsis, if it is wider than the label's area or its greatest width.
@@ -103,6 +112,11 @@ impl Label {
 
     pub fn max_width(self, max_width: f32) -> Self {
         Self { max_width, ..self }
+    }
+
+    /// Keeps some space free beyond its words, on the side that is away from its anchor.
+    pub(crate) fn spare_width(self, spare_width: f32) -> Self {
+        Self { spare_width, ..self }
     }
 
     /// Lets it move sideways from an anchor, to stay inside the picture or its area.

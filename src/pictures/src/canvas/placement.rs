@@ -60,6 +60,8 @@ struct Position {
     anchor: usize,
     wording: usize,
     bounds: Rect,
+    /// Whether a line passes through it.
+    is_crossed: bool,
 }
 
 /// A label while it is placed.
@@ -96,7 +98,10 @@ pub(super) fn place(
         for nth in group {
             match all[nth].position.take() {
                 Some(short) => {
-                    let longer = (0..short.wording).find_map(|wording| find_room(&all, nth, wording, obstacles));
+                    let may_cross = short.is_crossed || !labels[nth].shrinks_for_lines;
+                    let longer = (0..short.wording)
+                        .filter_map(|wording| find_room(&all, nth, wording, obstacles))
+                        .find(|longer| may_cross || !longer.is_crossed);
                     all[nth].position = longer.or(Some(short));
                 }
                 // It is better that labels move than that a required one is missing.
@@ -113,13 +118,14 @@ pub(super) fn place(
 }
 
 /// Returns the first anchor at which a wording of the nth label is clear of everything, or else of all but lines.
+/// A label leaves the anchor that it has kept only for one that no line crosses.
 fn find_room(all: &[Candidate<'_>], nth: usize, wording: usize, obstacles: &Obstacles) -> Option<Position> {
     let Candidate { label, area, ref sizes, kept_anchor, .. } = all[nth];
     if sizes[wording].x > label.max_width {
         return None;
     }
     let mut across_line = None;
-    for anchor in kept_anchor.map_or(0..label.anchors.len(), |kept| kept..kept + 1) {
+    for anchor in kept_anchor.into_iter().chain(0..label.anchors.len()) {
         let mut bounds = label.anchors[anchor].bounds(sizes[wording]);
         if label.can_slide {
             bounds = bounds.translate(point((area.left - bounds.left).max(0.0).min(area.right - bounds.right), 0.0));
@@ -130,11 +136,14 @@ fn find_room(all: &[Candidate<'_>], nth: usize, wording: usize, obstacles: &Obst
             && !obstacles.texts.iter().any(|text| text.overlaps(&spaced))
             && !all.iter().any(|other| other.position.as_ref().is_some_and(|it| it.bounds.overlaps(&spaced)));
         if is_free {
-            let position = Some(Position { anchor, wording, bounds });
-            if !obstacles.lines.iter().any(|(from, to)| bounds.is_crossed_by(*from, *to)) {
+            let is_crossed = obstacles.lines.iter().any(|(from, to)| bounds.is_crossed_by(*from, *to));
+            let position = Some(Position { anchor, wording, bounds, is_crossed });
+            if !is_crossed {
                 return position;
             }
             across_line = across_line.or(position);
+        } else if kept_anchor == Some(anchor) {
+            return None;
         }
     }
     across_line
@@ -145,7 +154,7 @@ impl<'a> Candidate<'a> {
         let (area, padding) = (label.area.unwrap_or(picture).intersection(picture), padding(label));
         let size_of = |wording: &Wording| {
             let size = wording.size(metrics);
-            point(size.x + 2.0 * padding.x, size.y + 2.0 * padding.y)
+            point(size.x + 2.0 * padding.x + label.spare_width, size.y + 2.0 * padding.y)
         };
         let mut sizes: Vec<Point> = label.wordings.iter().map(size_of).collect();
         let (room, mut truncated) = (label.max_width.min(area.width()), None);
@@ -161,13 +170,15 @@ impl<'a> Candidate<'a> {
     }
 
     fn draw(&self, metrics: Metrics) -> Option<PlacedLabel> {
-        let (Position { anchor, wording, bounds }, label) = (self.position?, self.label);
+        let (Position { anchor, wording, bounds, is_crossed }, label) = (self.position?, self.label);
         let truncated = self.truncated.as_ref().filter(|_| wording + 1 == self.sizes.len());
         let (words, padding) = (truncated.unwrap_or(&label.wordings[wording]), padding(label));
         let mut text = String::new();
         words.write(&mut text, metrics, bounds.inflate(-padding.x, -padding.y), label.anchors[anchor].pivot.x);
+        let class =
+            if label.is_badge { Some("badge") } else { (is_crossed && label.area.is_none()).then_some("on-line") };
         let markup = html! {
-            g class=[label.is_badge.then_some("badge")] data-label=[&label.data] {
+            g class=[class] data-label=[&label.data] {
                 @if label.is_badge {
                     rect x=(Coord(bounds.left)) y=(Coord(bounds.top)) width=(Coord(bounds.width())) height=(Coord(bounds.height())) {}
                 }

@@ -40,6 +40,15 @@ impl Stream {
         let [a, b, c, d] = [from, one, other, to].map(|at| format!("{} {}", Coord(at.x), Coord(at.y)));
         format!("M{a}C{b} {c} {d}")
     }
+
+    /// Approximates the steep middle of its two edges with straight lines.
+    fn edges(self) -> impl Iterator<Item = (Point, Point)> {
+        let at = move |along: f32, across: f32, aside: f32| {
+            let [early, late] = [along, across].map(|part| self.from.lerp(self.to, part));
+            if self.is_downward { point(late.x, early.y + aside) } else { point(early.x + aside, late.y) }
+        };
+        [-0.5, 0.5].into_iter().map(move |side| (at(0.3, 0.1, side * self.width), at(0.7, 0.9, side * self.width)))
+    }
 }
 
 /// Words a rate.
@@ -82,6 +91,7 @@ impl SceneCanvas<'_> {
         if self.is_stream_cut(caller, callee) {
             return;
         }
+        stream.edges().for_each(|(from, to)| self.avoid_line(from, to));
         if stream.width > 2.0 {
             self.add_markup(
                 &html! { path.flow.is-bed d=(stream.curve_path(0.0)) stroke-width=(Coord(stream.width)) {} },

@@ -247,7 +247,14 @@ fn draw_bars(bars: &[BandSpan], scale: TimelineScale) -> Markup {
         let area =
             Rect { left: scale.x_px(bar.from) + 1.0, top, right: scale.x_px(bar.to) - 1.0, bottom: top + height };
         let anchor = Anchor::start(point(area.left + 3.0, area.centre().y));
-        let label = || Label::new(bar.style, &bar.label_variants).at(anchor).within(area).sliding().key(bar.from.0);
+        let label = || {
+            Label::new(bar.style, &bar.label_variants)
+                .at(anchor)
+                .within(area)
+                .max_width((area.width() - 3.0).max(LABELLED_WIDTH_MIN))
+                .sliding()
+                .key(bar.from.0)
+        };
         (area.width() >= LABELLED_WIDTH_MIN).then(|| canvas.label(label()))
     };
     let labels: Vec<Option<usize>> = bars.iter().map(add_label).collect();

@@ -8,6 +8,8 @@ use crate::viewport::TimelineScale;
 
 /// The middle of the row.
 const ROW_Y: f32 = 9.5;
+/// The extra space at a label's far end, where the stem of the next label would touch it.
+const SPARE_WIDTH: f32 = 3.0;
 
 /// The labels that have room, in the order of what they name.
 pub(super) struct PlacedRow {
@@ -64,12 +66,12 @@ impl Mark<'_> {
     }
 
     fn label(&self) -> Label {
-        Label::new(self.style(), &[&*self.long_label, &self.short_label])
+        Label::new(self.style(), &[&*self.long_label, &self.short_label]).spare_width(SPARE_WIDTH)
     }
 
     /// Returns the least room that its label needs after its stem.
     fn least_width(&self) -> f32 {
-        Metrics::DESK.width(self.style(), &self.short_label) + 2.0 * STEM_GAP
+        Metrics::DESK.width(self.style(), &self.short_label) + 2.0 * STEM_GAP + SPARE_WIDTH
     }
 }
 
@@ -135,8 +137,9 @@ fn upcoming_label(scale: TimelineScale, (at, action): &(Time, String), priority:
     let (x, style) = (scale.x_px(*at), TextStyle::MUTED);
     let [whole, brief] = skip_objects(action).map(|object| [SKIP, &object].concat());
     let [after, before] = beside_stem(x);
-    let is_at_edge = x + STEM_GAP + Metrics::DESK.width(style, &brief) > scale.width_px;
-    let label = Label::new(style, &[whole, brief]).priority(priority).key(at.0 | (1 << 62)).at(after);
+    let is_at_edge = x + STEM_GAP + Metrics::DESK.width(style, &brief) + SPARE_WIDTH > scale.width_px;
+    let label =
+        Label::new(style, &[whole, brief]).spare_width(SPARE_WIDTH).priority(priority).key(at.0 | (1 << 62)).at(after);
     if is_at_edge { label.at(before) } else { label }
 }
 
@@ -159,6 +162,26 @@ mod tests {
         let state = violated.unwrap();
         let (drawn, faults) = audit(|| state.draw_actions_layer(264.0));
         assert!(faults.is_empty() && drawn.contains("broken"), "{faults:?}");
+    }
+
+    #[test]
+    fn no_label_touches_the_stem_of_the_next() {
+        let state = start_lab_with_settings(course_labs().find(|block| block.lab.number == "19-2").unwrap(), &[]);
+        state.seek(state.lab().poster);
+        for width in (260..640_u16).step_by(10) {
+            let facts = state.facts();
+            let scale = crate::viewport::TimelineScale::of(&facts, width.into());
+            let mut marks = crate::timeline::marks::timeline_marks(&facts, &facts.snapshot.overview, state.now());
+            let placed = super::place(scale, &mut marks, &[], &mut crate::canvas::AnchorMemory::default()).marks;
+            let labelled: Vec<_> =
+                marks.iter().zip(&placed).filter_map(|(mark, label)| Some((mark, label.as_ref()?))).collect();
+            for pair in labelled.windows(2) {
+                let ((mark, label), stem) = (pair[0], scale.x_px(pair[1].0.at));
+                let text = [&mark.long_label, &mark.short_label][label.wording];
+                let end = label.bounds.left + crate::canvas::Metrics::DESK.width(mark.style(), text);
+                assert!(label.bounds.left < scale.x_px(mark.at) || stem - end > 3.9, "{width} px: {text}");
+            }
+        }
     }
 
     #[test]

@@ -97,3 +97,38 @@ fn the_audit_finds_each_kind_of_fault() {
     ];
     assert_eq!(audit(|| canvas.finish(&mut AnchorMemory::default())).1, expected);
 }
+
+#[test]
+fn a_label_leaves_its_anchor_when_a_line_crosses_it() {
+    let frame = |line_x: f32, memory: &mut AnchorMemory| {
+        let mut canvas = canvas();
+        canvas.avoid_line(point(line_x, 0.0), point(line_x, 30.0));
+        canvas.label(label(&["retry timer: 400 ms"], 0.0, &[20.0, 50.0]));
+        choices(&canvas, memory)[0].unwrap()
+    };
+    let memory = &mut AnchorMemory::default();
+    assert_eq!(frame(190.0, memory), (0, 20.0));
+    assert_eq!(frame(10.0, memory), (0, 50.0));
+    assert_eq!(frame(190.0, memory), (0, 50.0));
+}
+
+#[test]
+fn a_label_that_has_to_cross_a_line_hides_it() {
+    let mut canvas = canvas();
+    canvas.avoid_line(point(0.0, 20.0), point(200.0, 20.0));
+    for y in [20.0, 50.0] {
+        canvas.label(label(&["leader"], 0.0, &[y]));
+    }
+    let placed = canvas.place_labels(&mut AnchorMemory::default());
+    assert_eq!(placed.iter().flatten().map(|it| it.markup.0.contains("on-line")).collect::<Vec<_>>(), [true, false]);
+}
+
+#[test]
+fn a_label_that_can_wrap_does_so_to_clear_a_line() {
+    for (line_x, wording) in [(190.0, 0), (90.0, 1)] {
+        let mut canvas = canvas();
+        canvas.avoid_line(point(line_x, 0.0), point(line_x, 100.0));
+        canvas.label(label(&["retry timer: 400 ms"], 0.0, &[50.0]).or_wrapped(TextStyle::PLAIN, "retry timer: 400 ms"));
+        assert_eq!(choices(&canvas, &mut AnchorMemory::default()), [Some((wording, 50.0))]);
+    }
+}

@@ -81,13 +81,15 @@ impl Ring {
         canvas.reserve(self.bounds());
         let rule = Wording::new(TextStyle::STRONG.class("halo"), &title[0]);
         let label = Label::of(rule.clone().line(TextStyle::MUTED.class("halo"), &title[1])).or(rule);
-        canvas.label(label.at(Anchor::above(self.bounds())).sliding().required());
+        let at_edge = Anchor::start(point(0.0, self.bounds().top - 3.0)).by_bottom();
+        canvas.label(label.at(Anchor::above(self.bounds())).at(at_edge).sliding().required());
     }
 
     /// Writes a caption of two lines under the ring, or else a short one.
     pub(super) fn draw_caption(self, canvas: &mut SceneCanvas<'_>, [first, second]: [&str; 2], short: &str) {
         let style = TextStyle::STRONG.class("halo");
         let label = Label::of(Wording::new(style, first).line(style, second)).or(Wording::new(style, short));
-        canvas.label(label.at(Anchor::below(self.bounds())).sliding().required());
+        let at_edge = Anchor::start(point(0.0, self.bounds().bottom + 3.0)).by_top();
+        canvas.label(label.at(Anchor::below(self.bounds())).at(at_edge).sliding().required());
     }
 }

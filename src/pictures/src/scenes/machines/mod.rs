@@ -38,12 +38,15 @@ impl SceneCanvas<'_> {
     }
 
     pub(super) fn draw_fault_badge(&mut self, body: ProcessArea, status: Status) {
+        self.draw_fault_badge_at(fault_badge_circle(body.bounds()), status);
+    }
+
+    fn draw_fault_badge_at(&mut self, (at, radius): (Point, f32), status: Status) {
         let words = match status {
             Status::Up => return,
             Status::Paused => "paused",
             Status::Down => "crashed",
         };
-        let (at, radius) = fault_badge_circle(body.bounds());
         let at = point(at.x.min(self.width - radius), at.y.max(radius));
         self.badges.0.push_str(&symbols::draw_fault_badge(status, (at, radius)).0);
         // Only the part that sticks out, because the rest is within the machine's bounds.

@@ -5,6 +5,7 @@ use model::view::Role;
 use sim::ProcessId;
 
 use super::{NameWidths, Tone};
+use crate::canvas::symbols::fault_badge_circle;
 use crate::canvas::{Point, Rect, point};
 use crate::layout::ProcessArea;
 use crate::scenes::scene_canvas::SceneCanvas;
@@ -36,8 +37,11 @@ impl SceneCanvas<'_> {
         if !self.draw_name_in_ring(id, body, Tone::Plain) {
             self.draw_name_beside(id);
         }
-        let shifted = ProcessArea { at: point(at.x - 2.0 * (REPLICA_RADIUS - 1.0), at.y), ..body };
-        self.draw_fault_badge(shifted, self.server_status(id));
+        let (_, radius) = fault_badge_circle(body.bounds());
+        self.draw_fault_badge_at(
+            (point(at.x - REPLICA_RADIUS - radius + 1.5, at.y + 4.0), radius),
+            self.server_status(id),
+        );
     }
 
     fn replica_class(&self, id: ProcessId) -> &'static str {

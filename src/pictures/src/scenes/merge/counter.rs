@@ -190,6 +190,7 @@ fn draw_last_merge_note(canvas: &mut SceneCanvas<'_>, replica: &CounterReplica, 
     let Some(IncomingState { from, content, is_in_flight, is_repeat }) = replica.received else {
         if let Some(from) = replica.lost_ack_from {
             let name = canvas.process_name(from);
+            clear_note_line(canvas, at);
             canvas.cross(point(at.x + 7.0, at.y));
             let wordings = [
                 format!("{name}’s confirmation was lost"),
@@ -198,6 +199,7 @@ fn draw_last_merge_note(canvas: &mut SceneCanvas<'_>, replica: &CounterReplica, 
             ];
             canvas.label(Label::new(TextStyle::PLAIN.class("is-fault halo"), &wordings).at(after_symbol).required());
         } else if replica.turned_away > 0 {
+            clear_note_line(canvas, at);
             canvas.label(turned_away_label(replica).at(Anchor::start(at)));
         }
         return;
@@ -218,11 +220,16 @@ fn draw_last_merge_note(canvas: &mut SceneCanvas<'_>, replica: &CounterReplica, 
         (true, false) => (TextStyle::STRONG, Priority::Required),
         (false, _) => (TextStyle::MUTED, Priority::Normal),
     };
-    canvas.rect("ground", point(at.x, at.y - 8.0), point(canvas.width - TOTALS_COLUMN_WIDTH, at.y + 8.0));
+    clear_note_line(canvas, at);
     canvas.draw_envelope(replica_colour_class(from.index()), point(at.x + 7.0, at.y));
     let message = format!("“{quote}”{again}{}{effect}", if effect.is_empty() { "" } else { ": " });
     let wordings = [format!("{name} {verb} {message}"), message, effect];
     canvas.label(Label::new(style.class("halo"), &wordings).at(after_symbol).priority(priority));
+}
+
+/// Hides the lines that would run through a note.
+fn clear_note_line(canvas: &mut SceneCanvas<'_>, at: Point) {
+    canvas.rect("ground", point(at.x, at.y - 8.0), point(canvas.width - TOTALS_COLUMN_WIDTH, at.y + 8.0));
 }
 
 fn turned_away_label(replica: &CounterReplica) -> Label {

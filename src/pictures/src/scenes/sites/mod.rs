@@ -85,6 +85,9 @@ fn draw_service_status(canvas: &mut SceneCanvas<'_>, view: &SitesView, y: f32) {
             vec![format!("failing over from {name}"), "failing over".to_owned()]
         }
         Some(name) => vec![format!("{name} serves, {running} of {all} running"), format!("{running} of {all} running")],
+        None if all == 1 => {
+            vec![if running == 1 { "its only machine is running" } else { "its only machine has stopped" }.to_owned()]
+        }
         None => {
             vec![format!("{running} of {all} running, {needed} needed"), format!("{running} of {all}, needs {needed}")]
         }

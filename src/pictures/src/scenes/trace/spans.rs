@@ -35,7 +35,11 @@ impl Trace<'_> {
                 return draw_band(canvas, span, Rect { left, top: y + VALUE_TOP, right, bottom: y + VALUE_BOTTOM });
             }
             TraceSpanKind::Waiting => {
-                let label = Label::new(TextStyle::MUTED.class("halo"), &span.words);
+                let style = TextStyle::MUTED.class("halo");
+                let label = match &span.words[..] {
+                    [only] => Label::new(style, &[only]).or_wrapped(style, only),
+                    all => Label::new(style, all),
+                };
                 (marks::draw_wait(canvas, hue_class(span.hue), from, to), label)
             }
             TraceSpanKind::Down | TraceSpanKind::Paused => {
