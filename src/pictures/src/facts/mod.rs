@@ -10,9 +10,10 @@ use std::sync::Arc;
 use check::Predicate;
 use labs::{Challenge, Control, Lab, LessonText, People, Size};
 use model::View;
+use model::view::scene::SceneKind;
 use model::view::{BusinessImpact, ImpactQuery, ValuesView};
 use registry::{Run, Scenario};
-use sim::{ProcessId, Time};
+use sim::{Action, ProcessId, Time};
 
 pub(crate) use self::lesson_run::UnsyncedState;
 use crate::snapshot::{Selection, Snapshot};
@@ -92,6 +93,22 @@ impl<'a> LabFacts<'a> {
 
     pub(crate) fn allows_cuts(&self) -> bool {
         allows_cuts(self.lab)
+    }
+
+    pub(crate) fn has_scripted_crash(&self) -> bool {
+        self.lab.scenario.script.iter().any(|step| matches!(step.action, Action::Crash(_)))
+    }
+
+    /// Whether the figures under the scene can repeat one in it, and so have to be redrawn in the same frame. They are
+    /// then only the protocol's summary, which is cheap.
+    pub fn are_figures_drawn_with_stage(&self) -> bool {
+        match self.lesson_text.stake.scene() {
+            // After a crash, the scene may have the figures itself.
+            Some(SceneKind::Gossip) => !self.has_scripted_crash(),
+            // Those of a system under load go with the sentence, which quotes them.
+            Some(kind) => !kind.follows_requests() && self.lab.scenario.protocol.tier_count() == 0,
+            None => false,
+        }
     }
 
     pub(crate) fn format_time(&self, at: Time) -> String {

@@ -97,6 +97,9 @@ fn find_scene(facts: &LabFacts<'_>) -> Option<Box<dyn Scene>> {
 
 /// Draws the figures under a scene. Where the scene has them itself, they are only for screen readers.
 pub fn render_scene_statistics(facts: &LabFacts<'_>) -> Markup {
+    if facts.are_figures_drawn_with_stage() {
+        return render_run_statistics(facts);
+    }
     match find_scene(facts) {
         Some(scene) => scene.describe(facts),
         None if facts.lesson_text.stake.scene().is_some_and(SceneKind::follows_requests) => Markup::default(),

@@ -5,6 +5,7 @@ mod curve;
 mod dependencies;
 mod failed_steps;
 mod fan_out;
+mod figures;
 mod infrastructure;
 mod legibility;
 mod off_the_path;
@@ -139,12 +140,12 @@ fn only_the_writes_that_a_stale_writer_never_read_are_struck_out() {
 }
 
 #[test]
-fn turns_after_the_verdict_are_only_counted() {
+fn turns_after_the_verdict_share_one_row() {
     let text = words(&lab("the-sleeper", &[]), 16_000);
-    for part in ["later, 970 should be 950|", "|paused for 12.0 s|"] {
+    for part in ["|970 should be 950|", "|paused for 12.0 s|"] {
         assert!(text.contains(part), "{part}: {text}");
     }
-    assert!(!text.contains("|#5|") && text.matches("should be").count() == 1, "{text}");
+    assert!(text.matches("more payout").count() == 2 && text.matches("should be").count() == 1, "{text}");
     assert!(words(&lab("the-sleeper", &[]), 13_400).contains("|990 should be 970|"));
 }
 

@@ -5,6 +5,7 @@ use std::rc::Rc;
 
 use pictures::key::expect_entries;
 use reactive_graph::effect::ImmediateEffect;
+use reactive_graph::graph::untrack;
 use send_wrapper::SendWrapper;
 use web_sys::{Element, HtmlElement};
 
@@ -36,10 +37,11 @@ pub fn keep_part_drawn(place: Element, state: &Rc<LabState>, (name, draw): Part)
     // The sentence can quote the figures above it, so they share one turn and always show the same moment.
     let task: Rc<RenderTask> =
         if matches!(name, "now" | "figures" | "strip") { state.extensions.get_or_default() } else { Rc::default() };
+    let can_wait = name != "figures" || !untrack(|| state.facts().are_figures_drawn_with_stage());
     let held = SendWrapper::new((place, Rc::clone(state), task, RefCell::new(None::<Rc<MarkupTree>>)));
     ImmediateEffect::new(move || {
         let (place, state, task, last) = &*held;
-        if scheduler::defer_if_playing(state, task) {
+        if can_wait && scheduler::defer_if_playing(state, task) {
             return;
         }
         let html = draw(state).into_string();

@@ -1,6 +1,7 @@
 //! Spreads rendering over frames. During playback something happens in nearly every frame, and redrawing every part
-//! would exceed the frame budget. So only the stage is drawn at once. The other parts are queued, and each frame draws
-//! the longest-waiting one whose pause is over. A frame in which the stage was unusually slow leaves that to the next.
+//! would exceed the frame budget. So only the stage is drawn at once, with the figures that repeat it. The other parts
+//! are queued, and each frame draws the longest-waiting one whose pause is over. A frame in which the stage was
+//! unusually slow leaves that to the next.
 //!
 //! The reader's input redraws every part at once.
 

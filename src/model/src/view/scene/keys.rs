@@ -19,6 +19,8 @@ pub struct KeysView {
     pub hot_writes: u32,
     /// The first machine of the tier behind, if there is one.
     pub database: Option<MachineLoad>,
+    /// Whether its recent calls include retries.
+    pub database_gets_retries: bool,
     /// The time that the machines wait for it.
     pub database_timeout: Span,
     /// The calls a second that it got, in equal steps of time up to now.

@@ -63,12 +63,23 @@ pub struct TierView {
     pub has_retries: bool,
     /// The tokens in the callers' retry budgets, and the most that they hold.
     pub tokens: Option<(u32, u32)>,
-    /// Whether a caller's circuit breaker is open.
-    pub is_breaker_open: bool,
+    /// The running callers that have a circuit breaker, each with its state.
+    pub breakers: Vec<(ProcessId, BreakerState)>,
     /// Its calls a second, lately.
     pub rates: Traffic,
     /// Its calls since the start.
     pub totals: Traffic,
+}
+
+/// The state of a circuit breaker. Later ones let fewer calls through.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub enum BreakerState {
+    /// All calls pass.
+    Closed,
+    /// One trial call is in flight, and the others are blocked.
+    HalfOpen,
+    /// All calls are blocked.
+    Open,
 }
 
 /// A server with its queue.
@@ -120,6 +131,8 @@ pub struct TierSample {
     pub calls: Traffic,
     /// The requests in its queues at the end.
     pub backlog: u32,
+    /// Whether a caller's circuit breaker was open or half-open at the end.
+    pub is_breaker_tripped: bool,
 }
 
 /// Something that happens to a call.

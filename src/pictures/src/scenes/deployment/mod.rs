@@ -112,7 +112,7 @@ pub(super) fn draw(canvas: &mut SceneCanvas<'_>, view: &ServicesView) {
         let bend = point(canvas.desktop_or_phone(7.0, 5.0) * (nth + 1) as f32 + detour, 0.0);
         canvas.route_link(instance.id, database.id, from, to, bend);
         if !by_version {
-            draw_instance_row(canvas, instance, row);
+            draw_instance_row(canvas, view, instance, row);
         }
     }
     if by_version {
@@ -196,11 +196,19 @@ fn describe_column_use(canvas: &SceneCanvas<'_>, view: &ServicesView, column: &s
     }
 }
 
+/// Returns the number of an instance's results, without the latest while their clients haven't heard of them. The
+/// figures under the picture count what clients have seen, so the bars do too.
+fn reported_count(view: &ServicesView, instance: &Instance) -> usize {
+    let is_reported = |result: &RequestResult| view.orders.iter().rev().any(|order| order.order == result.order);
+    instance.results.iter().rposition(is_reported).map_or(0, |last| last + 1)
+}
+
 /// Draws an instance's requests over time, in the colour of their version. Neighbours that fared alike are one segment.
-fn draw_instance_row(canvas: &mut SceneCanvas<'_>, instance: &Instance, row: Row) {
+fn draw_instance_row(canvas: &mut SceneCanvas<'_>, view: &ServicesView, instance: &Instance, row: Row) {
     let mut from = row.axis.start;
     canvas.rect("track", point(row.axis.start, row.top), point(row.axis.end, row.bottom));
     let kind = |result: &RequestResult| (result.succeeded != Some(false)).then_some(result.version);
+    let mut reported = reported_count(view, instance);
     let mut runs = instance.results.chunk_by(|one, next| kind(one) == kind(next)).peekable();
     while let Some(run) = runs.next() {
         let last = run[run.len() - 1];
@@ -216,12 +224,13 @@ fn draw_instance_row(canvas: &mut SceneCanvas<'_>, instance: &Instance, row: Row
             }
         }
         if last.succeeded == Some(false) {
-            let count = run.len().to_string();
-            draw_solid_segment(canvas, "is-fault", row.segment(ends), &[&format!("{count} failed"), &count]);
+            let count = run.len().min(reported).to_string();
+            let wordings = [&format!("{count} failed"), count.as_str()];
+            draw_solid_segment(canvas, "is-fault", row.segment(ends), if reported > 0 { &wordings } else { &[] });
         } else {
             draw_version_segment(canvas, instance, row, last.version, ends);
         }
-        from = ends[1];
+        (from, reported) = (ends[1], reported.saturating_sub(run.len()));
     }
     for (index, name) in &instance.versions {
         canvas.explain_cell(&["solid ", version_hue(*index)].concat(), name);

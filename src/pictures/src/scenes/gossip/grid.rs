@@ -66,6 +66,11 @@ impl Grid {
         (self.radius * 1.25).min(self.cell.x / 2.0 - self.stretch + 0.5).min(self.cell.y / 2.0 + 0.5)
     }
 
+    /// Returns half of the greatest width of a ring between two usual ones.
+    pub(super) fn half_width_max(self) -> f32 {
+        self.cell.x - self.radius - self.stretch
+    }
+
     /// Returns the point in the direction of `toward` that is `gap` outside the ring around `centre`.
     fn rim_point(self, centre: Point, toward: Point, gap: f32) -> Point {
         let (length, radius) = (centre.distance(toward).max(1.0), self.radius + gap);

@@ -13,7 +13,7 @@ use maud::{Markup, html};
 use model::collections::members::Members;
 use model::headline::format_span;
 use model::view::scene::{Belief, GossipView};
-use sim::{Action, ProcessId};
+use sim::ProcessId;
 
 use self::grid::Grid;
 use super::scene_canvas::SceneCanvas;
@@ -56,7 +56,7 @@ impl Scene for GossipView {
         let has_room_for_chart =
             (chart_top - TITLE_HEIGHT - 4.0) * canvas.width >= NODE_AREA_MIN * self.nodes.len() as f32;
         // Where a stall meets a crash, the timeouts explain both, and take the chart's place.
-        let has_chart = has_room_for_chart && (self.busy.is_none() || !has_scripted_crash(canvas.facts));
+        let has_chart = has_room_for_chart && (self.busy.is_none() || !canvas.facts.has_scripted_crash());
         let (floor, timeouts_height) =
             if has_chart { (chart_top, timeouts::HEIGHT_MIN) } else { (bottom, bottom - chart_top + 4.0) };
         let stall = self.busy.map(|(_, stall)| stall).filter(|_| floor >= TITLE_HEIGHT + GRID_MIN + timeouts_height);
@@ -118,11 +118,7 @@ impl Scene for GossipView {
 
 /// Whether the lab is about how a crash becomes known, so that the scene compares the sizes of clusters.
 fn compares_cluster_sizes(facts: &LabFacts<'_>, view: &GossipView) -> bool {
-    view.busy.is_none() && has_scripted_crash(facts)
-}
-
-fn has_scripted_crash(facts: &LabFacts<'_>) -> bool {
-    facts.lab.scenario.script.iter().any(|step| matches!(step.action, Action::Crash(_)))
+    view.busy.is_none() && facts.has_scripted_crash()
 }
 
 /// Returns a cluster's hue. The second hue is left to a busy node.
@@ -311,7 +307,9 @@ fn draw_node(
     let (at, radius) = (grid.node_centre(id), if is_busy { grid.busy_radius() } else { grid.radius });
     let classes = [class, " ", if hue.is_empty() { "t0" } else { hue }].concat();
     // Three digits need a slightly wider ring.
-    let half_width = (radius + grid.stretch).max(canvas.text_width(TextStyle::STRONG, name) / 2.0 + 1.5);
+    let half_width = (radius + grid.stretch)
+        .max(canvas.text_width(TextStyle::STRONG, name) / 2.0 + 3.5)
+        .min(grid.half_width_max().min(at.x).min(canvas.width - at.x).max(radius + grid.stretch));
     canvas.draw_plain_ring(id, ProcessArea { at, half_size: point(half_width, radius) }, &classes);
     if is_wronged {
         grid.draw_outline(canvas, "harm", id, radius);

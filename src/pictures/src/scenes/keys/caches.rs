@@ -70,7 +70,7 @@ pub(super) fn draw(canvas: &mut SceneCanvas<'_>, view: &KeysView, database: Mach
     let moved = if view.placement.is_some() { all_keys.saturating_sub(stayed) } else { 0 };
     explain_keys(canvas, moved > 0);
     let entrance =
-        super::draw_database(canvas, database, ring.centre.y - 8.0, unit, canvas.desktop_or_phone(40.0, 24.0));
+        super::draw_database(canvas, view, database, ring.centre.y - 8.0, unit, canvas.desktop_or_phone(40.0, 24.0));
     draw_queue_wait_label(canvas, database, view.database_timeout, ring.centre.y - 67.0);
     let names = NameWidths::of(canvas, homes.iter().map(|home| home.load.id).chain(view.next));
     let pitch = ((floor - 8.0) / rows as f32).min(76.0);

@@ -37,7 +37,14 @@ impl Scene for KeysView {
 
 /// Draws the database at the right edge, behind a queue that is as wide as its capacity. `unit` is the width of one call a
 /// second. Returns the upper corner of the queue's entrance.
-fn draw_database(canvas: &mut SceneCanvas<'_>, load: MachineLoad, y: f32, unit: f32, queue_length: f32) -> Point {
+fn draw_database(
+    canvas: &mut SceneCanvas<'_>,
+    view: &KeysView,
+    load: MachineLoad,
+    y: f32,
+    unit: f32,
+    queue_length: f32,
+) -> Point {
     let right = canvas.width - 4.0;
     let left = right - (2.0 * canvas.database_half_width(load.id, 40.0)).min(80.0);
     let half = (unit * load.capacity.unwrap_or(load.calls) as f32 / 2.0).clamp(5.0, 14.0);
@@ -56,7 +63,9 @@ fn draw_database(canvas: &mut SceneCanvas<'_>, load: MachineLoad, y: f32, unit: 
         let refused = Wording::new(TextStyle::FAULT, &rate_text(load.excess())).line(TextStyle::FAULT, "refused");
         let [under_spill, under_database] =
             [half + 45.0, 23.0].map(|below| Anchor::end(point(right, y + below)).by_top());
-        canvas.label(Label::of(refused).at(under_spill).at(under_database).required());
+        let counted =
+            refused.clone().line(TextStyle::MUTED, if view.database_gets_retries { "incl. retries" } else { "" });
+        canvas.label(Label::of(counted).or(refused).at(under_spill).at(under_database).required());
     }
     entrance
 }

@@ -31,7 +31,7 @@ pub(super) fn draw(
 ) {
     let (id, y, x) = (cache.load.id, (floor * 0.25).max(54.0), canvas.width * 0.42);
     let (half, unit) = (canvas.ring_half_width(id, 22.0), TOTAL_STREAM_WIDTH / cache.load.calls.max(1) as f32);
-    let entrance = super::draw_database(canvas, database, y, unit, canvas.desktop_or_phone(56.0, 34.0));
+    let entrance = super::draw_database(canvas, view, database, y, unit, canvas.desktop_or_phone(56.0, 34.0));
     let stream = |from, to, width, hue| Stream { from, to, width, is_downward: false, hue };
     let (client, hue) = (canvas.view.clients[0].id, if canvas.is_down(id) { "is-fault" } else { "t0" });
     canvas.draw_stream(client, id, stream(point(40.0, y), point(x - half + 8.0, y), TOTAL_STREAM_WIDTH, hue));

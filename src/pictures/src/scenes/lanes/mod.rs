@@ -112,19 +112,10 @@ impl Scene for LanesView {
         let rows = rows_above(bottom);
         let (earlier, shown) = self.steps.split_at(rows.hidden_step_count);
         let steps = rows.step_offsets.iter().map(|y| top + y).zip(shown).collect();
-        // The tracks end above a closing remark, which counts the changes that they don't show.
-        let is_summary = has_lock_service(self)
-            && self.steps.last().is_some_and(|step| step.lane.is_none() && step.store_change.is_none());
         let now = (top + rows.now_offset + 16.0).min(bottom);
         let last = rows.upcoming_offsets.iter().flatten().map(|y| top + y + 9.0).fold(now, f32::max);
         let end = if verdict.is_empty() { bottom } else { last };
-        let timeline = StepLayout {
-            earlier_steps: earlier,
-            steps,
-            top,
-            now_y: if is_summary { top + rows.now_offset - 10.0 } else { now },
-            bottom: if is_summary { top + rows.now_offset - 10.0 } else { end },
-        };
+        let timeline = StepLayout { earlier_steps: earlier, steps, top, now_y: now, bottom: end };
         shade_race_window(canvas, self, &columns, &timeline);
         for lane in 0..2 {
             draw_activities(canvas, lane, columns.lanes[lane], &timeline);

@@ -3,13 +3,13 @@
 use model::headline::format_span;
 use model::view::Status;
 use model::view::scene::queue::{Flow, QueueingView, Traffic};
-use sim::{ProcessId, Time};
+use sim::{ProcessId, Span, Time};
 
 use super::episodes::{self, Episode};
 use super::names::{server_names, tier_name};
 use super::rate_scale::RateScale;
 use super::series::{Series, fill, label_axis};
-use super::{backlog, number};
+use super::{backlog, breaker, number};
 use crate::canvas::{Anchor, Label, Plot, Priority, Rect, Scale, TextStyle, Wording, point};
 use crate::number::{round_up_to_nice, write_path_command};
 use crate::order::insertion_sort_by_key;
@@ -24,6 +24,8 @@ const TWO_CHARTS_HEIGHT: f32 = 84.0;
 const AXIS_STEP_US: u64 = 5_000_000;
 /// A capacity of more than this many times the load is left out, because it would flatten the chart.
 const CAPACITY_RATIO_MAX: f32 = 10.0;
+/// The p99 at the bottom of its chart, unless one is lower.
+const TAIL_FLOOR: Span = Span::from_millis(10);
 const SHORT_LABEL_WIDTH: f32 = 60.0;
 const HATCH_PITCH: f32 = 8.0;
 
@@ -45,6 +47,7 @@ pub(super) fn draw(canvas: &mut SceneCanvas<'_>, view: &QueueingView, room: Rect
         area.top = bottom;
     }
     draw_load(canvas, view, &episodes, time, Rect { top: area.top + 5.0, ..area });
+    breaker::draw_tripped_periods(canvas, view, time, area.top + 19.0);
 }
 
 /// Returns the end of the time axis, which grows in steps so that the run so far nearly fills it.
@@ -54,18 +57,25 @@ fn axis_end(canvas: &SceneCanvas<'_>) -> Time {
     Time(shown.next_multiple_of(step)).min(timeline_end(canvas.facts)).max(canvas.view.at)
 }
 
+/// Draws the p99 on a logarithmic scale, on which a good value can still be read beside a bad one.
 fn draw_tail_latency(canvas: &mut SceneCanvas<'_>, view: &QueueingView, time: Scale, area: Rect) {
     let Some(&(now, latest)) = view.tail_latency.last() else { return };
-    let worst = view.tail_latency.iter().fold(latest, |worst, (_, it)| worst.max(*it));
-    let plot = Plot { x: time, y: Scale::new((0.0, worst.0 as f32), area.bottom, area.top + 3.0) };
+    let decades = |span: Span| (span.0.max(1) as f32).log10();
+    let all = || view.tail_latency.iter().map(|(_, p99)| *p99);
+    let (floor, worst) = (all().fold(TAIL_FLOOR, Span::min).0.max(1).ilog10(), all().fold(latest, Span::max));
+    let plot = Plot { x: time, y: Scale::new((floor as f32, decades(worst)), area.bottom, area.top + 3.0) };
     let start = (Time::ZERO, view.tail_latency[0].1);
     let series: Series =
-        [&start].into_iter().chain(&view.tail_latency).map(|(at, p99)| (at.0 as f32, p99.0 as f32)).collect();
+        [&start].into_iter().chain(&view.tail_latency).map(|(at, p99)| (at.0 as f32, decades(*p99))).collect();
     fill(canvas, "tinted t1", plot, &series);
     canvas.path("strand t1", &plot.line_path(&series));
     let top = Wording::new(TextStyle::MUTED, "p99 ").then(TextStyle::STRONG, &format_span(worst));
     label_axis(canvas, Label::of(top).or(Wording::new(TextStyle::STRONG, &format_span(worst))), area, plot.y.end);
-    let end = plot.point(now.0 as f32, latest.0 as f32);
+    for decade in floor..=worst.0.max(1).ilog10() {
+        let label = Label::new(TextStyle::FAINT, &[format_span(Span(10_u64.pow(decade)))]).priority(Priority::Low);
+        canvas.label(label.at(Anchor::end(point(area.left - 5.0, plot.y.at(decade as f32)))));
+    }
+    let end = plot.point(now.0 as f32, decades(latest));
     canvas.dot("solid t1", end, 3.0);
     let (label, dot) = (
         Label::new(TextStyle::STRONG.class("halo"), &[format!("p99 now {}", format_span(latest))]),
@@ -126,6 +136,17 @@ fn capacities(canvas: &SceneCanvas<'_>, view: &QueueingView, episodes: &[Episode
 
 fn lower(one: &Series, other: &Series) -> Series {
     one.iter().zip(other).map(|(one, other)| (one.0, one.1.min(other.1))).collect()
+}
+
+fn higher(one: &Series, other: &Series) -> Series {
+    one.iter().zip(other).map(|(one, other)| (one.0, one.1.max(other.1))).collect()
+}
+
+/// Keeps labels off a curve.
+fn avoid_curve(canvas: &mut SceneCanvas<'_>, plot: Plot, series: &Series) {
+    for pair in series.windows(2) {
+        canvas.avoid_line(plot.point(pair[0].0, pair[0].1), plot.point(pair[1].0, pair[1].1));
+    }
 }
 
 /// Puts a band on top of a series, as far as it fits under a ceiling.
@@ -197,6 +218,7 @@ fn draw_load(canvas: &mut SceneCanvas<'_>, view: &QueueingView, episodes: &[Epis
         canvas.path("tinted t2", &plot.line_path(&outline));
     }
     canvas.path("strand is-fine is-plain", &plot.line_path(&sent));
+    avoid_curve(canvas, plot, &sent);
     let capacities = if has_capacity { capacities(canvas, view, episodes) } else { Series::new() };
     draw_capacity(canvas, plot, scale, &capacities);
     if !has_capacity || scale.break_at.is_some() {
@@ -233,7 +255,7 @@ fn draw_load(canvas: &mut SceneCanvas<'_>, view: &QueueingView, episodes: &[Epis
     label_band(canvas, plot, &under_repeats, &sent, strong.class("halo"), &[repeats]);
     label_band(canvas, plot, &refused, &first, TextStyle::PLAIN, &[excess]);
     label_refusals(canvas, plot, &answered, &refused, &sent);
-    label_demand(canvas, view, plot, scale, &sent);
+    label_demand(canvas, view, plot, scale, &higher(&sent, &answered));
 }
 
 /// Returns the y of a series' highest point between two x.
@@ -252,9 +274,9 @@ fn label_refusals(canvas: &mut SceneCanvas<'_>, plot: Plot, low: &Series, high: 
     canvas.label(label.at(Anchor::middle(point(band.x, y)).by_bottom()).sliding());
 }
 
-/// Names the line of all calls, at its end.
-fn label_demand(canvas: &mut SceneCanvas<'_>, view: &QueueingView, plot: Plot, scale: RateScale, sent: &Series) {
-    let (tier, Some(&(now, _))) = (&view.tiers[view.bottleneck], sent.last()) else { return };
+/// Names the line of all calls, at its end. `outline` is the upper edge of everything in the chart.
+fn label_demand(canvas: &mut SceneCanvas<'_>, view: &QueueingView, plot: Plot, scale: RateScale, outline: &Series) {
+    let (tier, Some(&(now, _))) = (&view.tiers[view.bottleneck], outline.last()) else { return };
     let name = match tier_name(&server_names(canvas, tier)) {
         _ if view.tiers.len() == 1 => "requests".to_owned(),
         Some(name) => format!("calls to {name}"),
@@ -267,7 +289,7 @@ fn label_demand(canvas: &mut SceneCanvas<'_>, view: &QueueingView, plot: Plot, s
         [0.0, 13.0, -13.0].iter().fold(label, |it, down| it.at(Anchor::start(point(end.x + 5.0, end.y + down))));
     // A long name reaches past the line's end, where the chart is still empty.
     let right = (end.x + width - SHORT_LABEL_WIDTH).min(canvas.width);
-    let above = point(right, crest(plot, sent, right - width, right) - 2.0);
+    let above = point(right, crest(plot, outline, right - width, right) - 2.0);
     canvas.label(label.at(Anchor::end(above).by_bottom()));
 }
 

@@ -3,7 +3,7 @@
 use model::headline::format_span;
 use model::view::scene::queue::{Flow, QueueingView};
 
-use super::{abandoned_count, number, percent, traffic_share};
+use super::{abandoned_count, breaker, number, percent, traffic_share};
 use crate::canvas::{Anchor, Label, TextStyle, Wording, point};
 use crate::scenes::scene_canvas::SceneCanvas;
 use crate::words::process_names;
@@ -32,7 +32,9 @@ fn figures(view: &QueueingView) -> Vec<Figure> {
     let first = match caches.map(|(keys, _)| keys).reduce(u32::saturating_add) {
         Some(keys) => figure(number(keys), ["keys cached", "cached"], false),
         None if is_over => figure(number(view.failures), ["failed earlier"; 2], false),
-        None if front.rates[Flow::Retry] == 0 => figure(number(view.offered), ["requests/s"; 2], false),
+        None if front.rates[Flow::Retry] == 0 || breaker::blocks_calls(front) => {
+            figure(number(view.offered), ["requests/s"; 2], false)
+        }
         None => figure(number(front.rates.sent()), ["requests/s with retries", "calls/s"], false),
     };
     vec![first, answered]
@@ -71,6 +73,9 @@ pub(in crate::scenes) fn describe(view: &QueueingView, cluster: &model::View) ->
     let mut lines = vec![figures.join(", ") + "."];
     for tier in &view.tiers {
         lines.extend(tier.tokens.map(|(left, most)| format!("Tokens in the retry budget: {left} of {most}.")));
+        lines.extend(
+            breaker::worst_state(tier).map(|state| format!("Circuit breaker: {}.", breaker::state_name(state))),
+        );
         for server in &tier.servers {
             let (name, sent) = (&names[server.id.index()], server.rates.sent());
             let (waiting, abandoned) = (server.queue.len(), abandoned_count(&server.queue));

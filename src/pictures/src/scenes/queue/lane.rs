@@ -3,7 +3,7 @@
 use model::view::Status;
 use model::view::scene::queue::{Flow, Request, TierView};
 
-use super::layout::{Column, Detail, Station};
+use super::layout::{Column, Detail, Station, cache_line};
 use super::marks::{FAULT_HUE, FIRST_HUE};
 use super::streams::{detour_path, draw_bed, draw_procession};
 use super::{Tube, abandoned_count, draw_bounce, number, percent};
@@ -11,13 +11,21 @@ use crate::canvas::{Anchor, Label, Priority, Rect, TextStyle, Wording, point};
 use crate::number::write_path_command;
 use crate::scenes::scene_canvas::SceneCanvas;
 
-/// The distances from a tube down to its labels, and to the path that fills a cache.
+/// The distance from a tube down to its labels.
 const FIRST_LINE: f32 = 10.0;
-const CACHE_LINE: f32 = 35.0;
 
-pub(super) fn annotate(canvas: &mut SceneCanvas<'_>, tier: &TierView, station: &Station<'_>, detail: Detail) {
+pub(super) fn annotate(
+    canvas: &mut SceneCanvas<'_>,
+    tier: &TierView,
+    station: &Station<'_>,
+    detail: Detail,
+    is_behind_cache: bool,
+) {
     let y = station.room.bottom + FIRST_LINE;
-    draw_refusals(canvas, station, y);
+    // Behind a cache, late answers are the point, because they keep it empty.
+    if !is_behind_cache || station.server.rates[Flow::Late] <= station.server.rates[Flow::InTime] {
+        draw_refusals(canvas, station, y);
+    }
     if let Some(tube) = &station.tube {
         if detail == Detail::Full {
             draw_shed(canvas, tier, tube, y);
@@ -133,7 +141,7 @@ fn label_workers(canvas: &mut SceneCanvas<'_>, tier: &TierView, station: &Statio
 /// Draws a server's cache as a gauge, and the path on which the next tier's answers fill it or miss it.
 pub(super) fn draw_cache(canvas: &mut SceneCanvas<'_>, station: &Station<'_>, next: &Column<'_>) {
     let Some((keys, most)) = station.server.cache else { return };
-    let (x, y) = (station.machine.centre().x, station.room.bottom + CACHE_LINE);
+    let (x, y) = (station.machine.centre().x, station.room.bottom + cache_line(canvas));
     let right = (x + 0.2 * canvas.width).min(next.area.right - 90.0).max(x + 10.0);
     let gauge = Rect { left: (station.room.left - 110.0).max(1.0), top: y - 12.0, right, bottom: y + 12.0 };
     let (corner, filled) = (point(gauge.left, gauge.top), gauge.width() * keys as f32 / most.max(1) as f32);
@@ -149,6 +157,14 @@ pub(super) fn draw_cache(canvas: &mut SceneCanvas<'_>, station: &Station<'_>, ne
             .within(gauge)
             .priority(Priority::High),
     );
+    if let Some(entrance) = next.stations.first().map(Station::entrance) {
+        let stream = Rect::between(point(station.machine.right, entrance.y), entrance).inflate(0.0, 14.0);
+        canvas.label(
+            Label::new(TextStyle::MUTED, &["cache misses", "misses"])
+                .at(Anchor::below(stream))
+                .max_width(stream.width() + 8.0),
+        );
+    }
     let (in_time, late) = (next.tier.rates[Flow::InTime], next.tier.rates[Flow::Late]);
     let Some(source) = next.stations.first().filter(|_| in_time + late > 0).map(|it| it.machine) else { return };
     let (from, mut d) = (point(source.centre().x, source.bottom), String::new());

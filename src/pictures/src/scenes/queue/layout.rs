@@ -3,7 +3,8 @@
 use model::view::NodeKind;
 use model::view::scene::queue::{QueueingView, ServerView, TierView};
 
-use super::{Slots, Tube, timeout_backlog};
+use super::breaker::SWITCH_WIDTH;
+use super::{Slots, Tube, has_cache, timeout_backlog};
 use crate::canvas::{Point, Rect, point};
 use crate::number::round_up_to_nice;
 use crate::scenes::machines::NameWidths;
@@ -63,13 +64,18 @@ pub(super) fn row_count(view: &QueueingView) -> usize {
     view.tiers.iter().map(|tier| tier.servers.len()).max().unwrap_or(1)
 }
 
+/// Returns the distance from a tube down to the path that fills a cache.
+pub(super) fn cache_line(canvas: &SceneCanvas<'_>) -> f32 {
+    (0.15 * canvas.height).clamp(35.0, 58.0)
+}
+
 /// Returns the room for labels and loops above the servers, and below them.
-pub(super) fn margins(view: &QueueingView, detail: Detail) -> (f32, f32) {
+pub(super) fn margins(canvas: &SceneCanvas<'_>, view: &QueueingView, detail: Detail) -> (f32, f32) {
     let has_retries = view.settings.iter().any(|(_, it)| it.retries > 0) || view.tiers[0].has_retries;
     let has_loop = has_retries || view.tiers.len() > 1 || view.tiers[0].is_lifo;
     let above = if has_loop && detail == Detail::Full { 31.0 } else { 18.0 };
     let below = match (row_count(view), detail) {
-        (1, Detail::Full) if view.tiers.iter().any(|tier| tier.servers[0].cache.is_some()) => 58.0,
+        (1, Detail::Full) if has_cache(view) => cache_line(canvas) + 23.0,
         (1, Detail::Full) if view.tiers[0].workers > 3 => 32.0,
         (1, Detail::Full) => 24.0,
         (1, Detail::Brief) => 18.0,
@@ -79,8 +85,8 @@ pub(super) fn margins(view: &QueueingView, detail: Detail) -> (f32, f32) {
     (above, below)
 }
 
-pub(super) fn without_margins(view: &QueueingView, area: Rect, detail: Detail) -> Rect {
-    let (above, below) = margins(view, detail);
+pub(super) fn without_margins(canvas: &SceneCanvas<'_>, view: &QueueingView, area: Rect, detail: Detail) -> Rect {
+    let (above, below) = margins(canvas, view, detail);
     Rect { top: area.top + above, bottom: area.bottom - below, ..area }
 }
 
@@ -90,7 +96,7 @@ pub(super) fn columns_fit(canvas: &SceneCanvas<'_>, view: &QueueingView, area: R
     let is_named = |Station { server, machine, .. }: &Station<'_>| {
         canvas.ring_holds_name(server.id, point(machine.width() / 2.0 + 0.01, machine.height() / 2.0))
     };
-    let columns = columns(canvas, view, without_margins(view, area, Detail::Full), Detail::Full);
+    let columns = columns(canvas, view, without_margins(canvas, view, area, Detail::Full), Detail::Full);
     columns.iter().all(|column| !column.stations.is_empty() && column.stations.iter().all(is_named))
 }
 
@@ -131,11 +137,13 @@ pub(super) fn columns<'a>(
     let mut sizes: Vec<_> = view.tiers.iter().map(|tier| RowSize::of(canvas, tier, body, is_lane)).collect();
     let stretches = |tier: &TierView, size: &Option<RowSize>| size.is_none() || tier.workers > 0;
     let mut stretching = view.tiers.iter().zip(&sizes).filter(|(tier, size)| stretches(tier, size)).count() as f32;
-    let mut free = body.width() - CLIENTS_WIDTH - sizes.iter().flatten().map(RowSize::width).sum::<f32>() - 2.0;
+    let switch_width = |tier: &TierView| if tier.breakers.is_empty() { 0.0 } else { SWITCH_WIDTH };
+    let width = body.width() - CLIENTS_WIDTH - view.tiers.iter().map(switch_width).sum::<f32>();
+    let mut free = width - sizes.iter().flatten().map(RowSize::width).sum::<f32>() - 2.0;
     let spare = free - count * INLET_MIN - stretching * TUBE_MIN;
     if spare < 0.0 {
         sizes.fill_with(|| None);
-        (stretching, free) = (count, body.width() - CLIENTS_WIDTH);
+        (stretching, free) = (count, width);
     } else if is_lane {
         free -= if spare > 220.0 && !canvas.is_narrow { INLET } else { 0.0 };
     } else if sizes.last().is_some_and(Option::is_some) && view.tiers.last().is_some_and(|it| it.servers.len() > 1) {
@@ -147,7 +155,7 @@ pub(super) fn columns<'a>(
         if stretching == 0.0 { free / count } else { usual.min((free - stretching * TUBE_MIN) / count).max(10.0) };
     let (stretch, mut right) = ((free - count * inlet) / stretching.max(1.0), body.left + CLIENTS_WIDTH);
     let column = |(tier, size): (&'a TierView, &Option<RowSize>)| {
-        let left = right + inlet;
+        let left = right + switch_width(tier) + inlet;
         right = left + if stretches(tier, size) { stretch } else { 0.0 } + size.as_ref().map_or(0.0, RowSize::width);
         let (area, places) =
             (Rect { left, right, ..body }, places(tier, is_lane && detail == Detail::Full && count <= 2.0));

@@ -25,6 +25,11 @@ pub(super) fn scatter(nth: u32) -> f32 {
     (nth.wrapping_add(1).wrapping_mul(0x9E37_79B9) >> 8) as f32 / (1 << 24) as f32
 }
 
+/// Returns the share of a request's mark that is filled. A little is left until nobody waits for it.
+pub(super) fn fill_level(patience: u8) -> f32 {
+    0.15 + 0.0085 * f32::from(patience)
+}
+
 /// Appends the part of a disc below a level from 0 to 1.
 fn push_disc(d: &mut String, at: Point, radius: f32, level: f32) {
     let depth = 2.0 * radius * level;
@@ -55,7 +60,7 @@ impl Marks {
         let (outline, fill) = &mut self.paths[if request.patience == 0 { 2 } else { usize::from(request.is_repeat) }];
         shape(outline, at, self.radius, 1.0);
         if request.patience > 0 {
-            shape(fill, at, self.radius, 0.15 + 0.0085 * f32::from(request.patience));
+            shape(fill, at, self.radius, fill_level(request.patience));
         }
     }
 

@@ -1,6 +1,7 @@
 //! Requests that pass through tiers of queues and workers, above a chart of the run so far.
 
 mod backlog;
+mod breaker;
 mod chart;
 mod episodes;
 mod figures;
@@ -42,12 +43,17 @@ const STACK_MARGIN: f32 = 2.0;
 impl Scene for QueueingView {
     fn draw(&self, canvas: &mut SceneCanvas<'_>) {
         let (whole, top) = (canvas.bounds(), figures::draw(canvas, self));
-        let ((above, below), rows) = (margins(self, Detail::Full), row_count(self) as f32);
+        let ((above, below), rows) = (margins(canvas, self, Detail::Full), row_count(self) as f32);
         let room = whole.bottom - top - above - below;
         let body = if row_count(self) == 1 {
             let has_many_workers = self.tiers.iter().any(|tier| tier.workers > 3);
             let for_clients = (tiers::CLIENT_PITCH * canvas.view.clients.len() as f32).min(0.55 * room);
-            (room * if has_many_workers { 0.32 } else { 0.1 }).clamp(32.0, 88.0).max(for_clients)
+            let share = match () {
+                () if has_many_workers => 0.32,
+                () if has_cache(self) => 0.2,
+                () => 0.1,
+            };
+            (room * share).clamp(32.0, 88.0).max(for_clients)
         } else if rows * ROW_HEIGHT_MIN <= room {
             (rows * (0.56 * room / rows).clamp(24.0, 70.0)).min(room)
         } else {
@@ -89,6 +95,11 @@ impl Scene for QueueingView {
 /// Draws only the clients and the tiers, for a scene that has a chart of its own.
 pub(super) fn draw_tiers(canvas: &mut SceneCanvas<'_>, view: &QueueingView, area: Rect) {
     tiers::draw(canvas, view, area, Detail::Brief);
+}
+
+/// Whether any tier has a cache.
+fn has_cache(view: &QueueingView) -> bool {
+    view.tiers.iter().any(|tier| tier.servers[0].cache.is_some())
 }
 
 fn number(count: u32) -> String {

@@ -2,7 +2,7 @@
 
 use model::headline::format_span;
 use model::view::Status;
-use model::view::scene::queue::{Flow, QueueingView, Request, ServerView};
+use model::view::scene::queue::{Flow, QueueingView, Request, ServerView, TierView};
 
 use super::layout::{Column, OUTLET, Station};
 use super::marks::{Marks, REPEAT_HUE};
@@ -11,15 +11,24 @@ use crate::canvas::{Anchor, Label, Priority, Rect, TextStyle, Wording, point};
 use crate::number::write_path_command;
 use crate::scenes::scene_canvas::SceneCanvas;
 
-/// Returns the length of the streams out of the servers, given the room to their right.
-pub(super) fn outlet_length(room: f32) -> f32 {
-    ((room - 70.0) * 0.4).clamp(0.0, OUTLET)
+/// The most servers that are all drawn in full. In a larger tier, the healthy ones give way to one that isn't.
+const DETAILED_SERVERS_MAX: usize = 4;
+
+/// Whether a server is drawn faintly, because it is one of many healthy ones beside a slow or broken one.
+pub(super) fn is_in_background(tier: &TierView, server: &ServerView) -> bool {
+    let stands_out = |server: &ServerView| server.slowdown > 1 || server.fails_fast;
+    tier.servers.len() > DETAILED_SERVERS_MAX && !stands_out(server) && tier.servers.iter().any(stands_out)
+}
+
+/// Returns the length of the streams out of the servers, given the room to their right. Many servers have none.
+pub(super) fn outlet_length(tier: &TierView, room: f32) -> f32 {
+    if tier.servers.len() > DETAILED_SERVERS_MAX { 0.0 } else { ((room - 70.0) * 0.4).clamp(0.0, OUTLET) }
 }
 
 pub(super) fn annotate(canvas: &mut SceneCanvas<'_>, view: &QueueingView, column: &Column<'_>, right: f32) {
     let (tier, area) = (column.tier, column.area);
     let (pitch, left) =
-        (area.height() / column.stations.len() as f32, area.right + outlet_length(right - area.right) + 6.0);
+        (area.height() / column.stations.len() as f32, area.right + outlet_length(tier, right - area.right) + 6.0);
     let style = if pitch >= 34.0 && right - left > 120.0 { TextStyle::STRONG.larger(7) } else { TextStyle::STRONG };
     let notes_left = left + canvas.text_width(style, "00%") + 7.0;
     let settings = view.settings.last().map(|(_, it)| it).filter(|_| view.tiers.len() == 1);
@@ -27,6 +36,7 @@ pub(super) fn annotate(canvas: &mut SceneCanvas<'_>, view: &QueueingView, column
     for station in &column.stations {
         let (server, entrance) = (station.server, station.entrance());
         let row = Rect::between(point(left, entrance.y), point(right, entrance.y)).inflate(0.0, pitch / 2.0 + 3.0);
+        let style = if is_in_background(tier, server) { TextStyle::MUTED } else { style };
         let share =
             Label::new(style.class(if server.fails_fast { "is-fault" } else { "" }), &[traffic_share(tier, server)]);
         canvas.label(share.at(Anchor::start(point(left, entrance.y))).priority(Priority::High));
@@ -45,10 +55,6 @@ pub(super) fn annotate(canvas: &mut SceneCanvas<'_>, view: &QueueingView, column
     let y = area.top - 8.0;
     let heading = Label::new(TextStyle::MUTED, &["share of the traffic", "share"]);
     canvas.label(heading.at(Anchor::start(point(left, y))).priority(Priority::High));
-    if let Some(tube) = column.stations[0].tube.filter(|tube| tube.per_mark > 1) {
-        let label = Label::new(TextStyle::FAINT, &[format!("1 mark = {}", number(tube.per_mark))]);
-        canvas.label(label.at(Anchor::end(point(area.right, y))).priority(Priority::High));
-    }
     if let Some(settings) = settings {
         let rest = match settings.hedge_after {
             Some(delay) => format!(", hedging after {}", format_span(delay)),

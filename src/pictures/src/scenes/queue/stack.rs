@@ -1,6 +1,6 @@
 //! Tiers from top to bottom, for a system whose columns would be too narrow for its names.
 
-use model::view::scene::queue::{Flow, QueueingView, Request, TierView};
+use model::view::scene::queue::{BreakerState, Flow, QueueingView, Request, TierView};
 use model::view::{NodeKind, Status};
 use sim::ProcessId;
 
@@ -9,7 +9,7 @@ use super::marks::{FIRST_HUE, REPEAT_HUE, explain};
 use super::names::{server_names, shared_prefix};
 use super::streams::draw_bed;
 use super::tiers::{self, CLIENT_PITCH};
-use super::{collapse_note, number, percent, waiting_count};
+use super::{breaker, collapse_note, number, percent, waiting_count};
 use crate::canvas::{Anchor, Label, Point, Priority, Rect, TextStyle, Wording, line_path, point};
 use crate::layout::{ProcessArea, Route};
 use crate::scenes::scene_canvas::SceneCanvas;
@@ -69,7 +69,7 @@ pub(super) fn draw(canvas: &mut SceneCanvas<'_>, view: &QueueingView, area: Rect
             draw_calls(canvas, callers, tier, Rect { top: top - gap, bottom: top, ..bounds });
         } else {
             let entrance = point(bounds.left, bounds.centre().y);
-            tiers::draw_inlet(canvas, &clients, &server_ids(tier), entrance, &tier.rates, 12.0);
+            tiers::draw_inlet(canvas, &clients, tier, &server_ids(tier), entrance, &tier.rates, 12.0);
         }
     }
 }
@@ -159,7 +159,7 @@ fn draw_servers(canvas: &mut SceneCanvas<'_>, tier: &TierView, room: Rect) {
 /// Writes how a tier is doing, at the right of its box.
 fn label_status(canvas: &mut SceneCanvas<'_>, view: &QueueingView, tier: &TierView, bounds: Rect) {
     let harm = match collapse_note(view, tier) {
-        _ if tier.is_breaker_open => BREAKER_OPEN.to_owned(),
+        _ if breaker::worst_state(tier).is_some_and(|state| state != BreakerState::Closed) => BREAKER_OPEN.to_owned(),
         Some(note) => note,
         None if tier.rates[Flow::Refused] + tier.rates[Flow::Shed] > 0 => "refuses".to_owned(),
         None => String::new(),
@@ -185,7 +185,10 @@ fn draw_calls(canvas: &mut SceneCanvas<'_>, callers: &TierView, tier: &TierView,
         if !tiers::can_reach(canvas, caller.id, &server_ids(tier)) {
             continue;
         }
-        let is_calling = sent > 0 && caller.rates.sent() > 0 && canvas.server_status(caller.id) == Status::Up;
+        let is_calling = sent > 0
+            && !breaker::blocks_calls(tier)
+            && caller.rates.sent() > 0
+            && canvas.server_status(caller.id) == Status::Up;
         draw_bed(canvas, hue, &line_path(from, to), if is_calling { 10.0 } else { 0.0 });
         if is_calling {
             // Moving marks would only flicker in so short a stream.

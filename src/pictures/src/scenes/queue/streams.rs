@@ -5,7 +5,7 @@ use model::view::scene::queue::{Flow, Request, TierView, Traffic};
 use model::words::count_with_noun;
 
 use super::marks::{FAULT_HUE, FIRST_HUE, Marks, REPEAT_HUE, scatter};
-use super::number;
+use super::{breaker, number};
 use crate::canvas::{Anchor, Label, Point, Priority, Rect, TextStyle, point};
 use crate::number::{Coord, write_path_command};
 use crate::scenes::scene_canvas::SceneCanvas;
@@ -111,7 +111,8 @@ pub(super) fn detour_path(from: Point, y: f32, to: Point) -> String {
 
 /// Draws the loop on which failed calls return to their caller, with the budget that gates it.
 pub(super) fn draw_retry_loop(canvas: &mut SceneCanvas<'_>, tier: &TierView, from: Point, y: f32, to: Point) {
-    let (rate, d) = (tier.rates[Flow::Retry], detour_path(from, y, point(to.x, to.y - 6.0)));
+    let rate = if breaker::blocks_calls(tier) { 0 } else { tier.rates[Flow::Retry] };
+    let d = detour_path(from, y, point(to.x, to.y - 6.0));
     if rate > 0 {
         draw_bed(canvas, REPEAT_HUE, &d, (20.0 * rate as f32 / tier.rates.sent() as f32).clamp(3.0, 10.0));
         draw_procession(canvas, point(from.x - 6.0, y), point(to.x + 6.0, y), Request::REPEAT);

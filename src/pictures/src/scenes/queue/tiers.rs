@@ -1,13 +1,14 @@
 //! The clients, the tiers, and the links between them.
 
-use model::view::scene::queue::{Flow, QueueingView, Request, ServerView, TierView, Traffic};
+use model::view::scene::queue::{BreakerState, Flow, QueueingView, Request, ServerView, TierView, Traffic};
 use model::view::{NodeKind, Status};
 use sim::ProcessId;
 
+use super::breaker::{self, SWITCH_WIDTH};
 use super::layout::{CLIENTS_WIDTH, Column, Detail, OUTLET, Station, columns, margins, row_count, without_margins};
 use super::marks::explain;
 use super::streams::{Channel, draw_retry_loop};
-use super::{Tube, abandoned_count, collapse_note, lane, number, rows, waiting_count};
+use super::{abandoned_count, collapse_note, lane, number, rows, waiting_count};
 use crate::canvas::{Anchor, Label, Point, Priority, Rect, TextStyle, line_path, point};
 use crate::layout::{ProcessArea, Route};
 use crate::scenes::machines::{NameWidths, Tone};
@@ -21,32 +22,35 @@ const CALLERS_MAX: usize = 12;
 type Callers = Vec<(ProcessId, Point)>;
 
 pub(super) fn draw(canvas: &mut SceneCanvas<'_>, view: &QueueingView, area: Rect, detail: Detail) {
-    let (body, (_, below)) = (without_margins(view, area, detail), margins(view, detail));
+    let (body, (_, below)) = (without_margins(canvas, view, area, detail), margins(canvas, view, detail));
     let (columns, is_lane) = (columns(canvas, view, body, detail), row_count(view) == 1);
     canvas.arrangement.has_streams = true;
     explain_marks(canvas, view);
-    explain_queue_scale(canvas, &columns[view.bottleneck]);
     let mut callers =
         draw_clients(canvas, view, body.inflate(0.0, below.min(if detail == Detail::Brief { 12.0 } else { 1.0 })));
     for (index, column) in columns.iter().enumerate() {
         let (tier, width_per_call) = (column.tier, width_per_call(column));
+        let is_behind_cache = is_lane && view.tiers[..index].last().is_some_and(|it| it.servers[0].cache.is_some());
+        draw_breakers(canvas, view, tier, &mut callers);
         if column.stations.is_empty() {
             draw_grid(canvas, column, &callers);
         }
         for station in &column.stations {
             let StreamWidths { sent, answered } = StreamWidths::of(&station.server.rates, width_per_call);
-            draw_inlet(canvas, &callers, &[station.server.id], station.entrance(), &station.server.rates, sent);
-            let fills_cache = is_lane && view.tiers[..index].last().is_some_and(|it| it.servers[0].cache.is_some());
-            if index + 1 == columns.len() && !fills_cache {
+            draw_inlet(canvas, &callers, tier, &[station.server.id], station.entrance(), &station.server.rates, sent);
+            if index + 1 == columns.len() && !is_behind_cache {
                 let room = area.right - column.area.right;
-                draw_outlet(canvas, station, if is_lane { room - 2.0 } else { rows::outlet_length(room) }, answered);
+                let length = if is_lane { room - 2.0 } else { rows::outlet_length(tier, room) };
+                draw_outlet(canvas, station, length, answered);
             }
         }
         if let Some((caller, _)) = callers.first().filter(|_| detail == Detail::Full) {
-            draw_caller_state(canvas, column, canvas.process_area(*caller).bounds());
+            draw_retries(canvas, column, canvas.process_area(*caller).bounds());
         }
         match &column.stations[..] {
-            [station] if is_lane && index == view.bottleneck => lane::annotate(canvas, tier, station, detail),
+            [station] if is_lane && index == view.bottleneck => {
+                lane::annotate(canvas, tier, station, detail, is_behind_cache);
+            }
             [_, _, ..] if !is_lane && index + 1 == columns.len() => rows::annotate(canvas, view, column, area.right),
             [station] if is_lane && station.server.cache.is_some() && station.server.queue.is_empty() => {}
             _ => label_backlog(canvas, view, column),
@@ -56,10 +60,24 @@ pub(super) fn draw(canvas: &mut SceneCanvas<'_>, view: &QueueingView, area: Rect
         {
             lane::draw_cache(canvas, station, next);
         }
-        column.stations.iter().for_each(|station| draw_station(canvas, station));
+        column.stations.iter().for_each(|station| draw_station(canvas, tier, station));
         let exit = |id| (id, point(column.area.right + 2.0, canvas.process_area(id).at.y));
         callers = tier.servers.iter().map(|server| exit(server.id)).collect();
     }
+}
+
+/// Draws the callers' circuit breakers, and moves their exits behind them.
+fn draw_breakers(canvas: &mut SceneCanvas<'_>, view: &QueueingView, tier: &TierView, callers: &mut Callers) {
+    let mut worst: Option<(BreakerState, Rect)> = None;
+    for (caller, exit) in callers.iter_mut().take(CALLERS_MAX) {
+        let Some(state) = breaker::state_of(tier, *caller) else { continue };
+        let switch = breaker::draw_switch(canvas, state, *exit);
+        exit.x += SWITCH_WIDTH;
+        worst = worst.filter(|(other, _)| *other > state).or(Some((state, switch)));
+    }
+    let Some((state, switch)) = worst else { return };
+    let is_alone = view.tiers.len() == 1 && callers.len() == 1 && row_count(view) == 1;
+    breaker::label_switch(canvas, state, switch, if is_alone { Priority::Required } else { Priority::High });
 }
 
 /// The widths of the streams into a server and out of it.
@@ -90,20 +108,11 @@ fn explain_marks(canvas: &mut SceneCanvas<'_>, view: &QueueingView) {
         if tier.totals[Flow::Late] > 0 || tier.servers.iter().any(|it| abandoned_count(&it.queue) > 0) {
             explain(canvas, Request::ABANDONED, "abandoned");
         }
-        if tier.totals[Flow::Error] > 0 {
-            canvas.add_to_key(maud::html! { path.cross d=(CROSS_PATH) {} }, "error");
-        }
         for (flow, word) in [(Flow::Retry, "retry"), (Flow::Hedge, "hedge")] {
             if tier.totals[flow] > 0 {
                 explain(canvas, Request::REPEAT, word);
             }
         }
-    }
-}
-
-fn explain_queue_scale(canvas: &mut SceneCanvas<'_>, bottleneck: &Column<'_>) {
-    if let [Station { tube: Some(tube @ Tube { per_mark: 2.., .. }), .. }] = &bottleneck.stations[..] {
-        explain(canvas, Request::FRESH, &format!("up to {} in the queue", number(tube.per_mark)));
     }
 }
 
@@ -139,6 +148,7 @@ pub(super) fn draw_clients(canvas: &mut SceneCanvas<'_>, view: &QueueingView, mu
 pub(super) fn draw_inlet(
     canvas: &mut SceneCanvas<'_>,
     callers: &Callers,
+    tier: &TierView,
     callees: &[ProcessId],
     to: Point,
     rates: &Traffic,
@@ -163,6 +173,7 @@ pub(super) fn draw_inlet(
     }
     canvas.path("lifeline", &d);
     if is_reached {
+        let (rates, width) = if breaker::blocks_calls(tier) { (&Traffic::default(), 0.0) } else { (rates, width) };
         Channel { from: joint, to, width }.draw(canvas, rates, [Flow::First, Flow::Retry, Flow::Hedge]);
         canvas.avoid_line(joint, to);
     }
@@ -181,11 +192,14 @@ fn draw_outlet(canvas: &mut SceneCanvas<'_>, station: &Station<'_>, length: f32,
         let from = point(station.machine.right + 2.0, station.machine.centre().y);
         let channel = Channel { from, to: point(from.x + length.min(OUTLET), from.y), width };
         channel.draw(canvas, &station.server.rates, [Flow::InTime, Flow::Late, Flow::Error]);
+        if station.server.rates[Flow::Error] > 0 {
+            canvas.add_to_key(maud::html! { path.cross d=(CROSS_PATH) {} }, "error");
+        }
     }
 }
 
-/// Draws the retry loop and the circuit breaker of a tier's callers.
-fn draw_caller_state(canvas: &mut SceneCanvas<'_>, column: &Column<'_>, caller: Rect) {
+/// Draws the retry loop of a tier's callers.
+fn draw_retries(canvas: &mut SceneCanvas<'_>, column: &Column<'_>, caller: Rect) {
     let (tier, area, to) = (column.tier, column.area, point(caller.centre().x, caller.top - 1.0));
     if tier.has_retries {
         let source = column.stations.first().map_or(area, |it| it.tube.map_or(it.machine, |tube| tube.bounds));
@@ -195,18 +209,12 @@ fn draw_caller_state(canvas: &mut SceneCanvas<'_>, column: &Column<'_>, caller: 
             Label::new(TextStyle::STRONG, &["no more retries"]).at(Anchor::start(point(caller.left, area.top - 10.0))),
         );
     }
-    if tier.is_breaker_open {
-        let (x, y) = (caller.right + 6.0, caller.centre().y);
-        canvas.line("tail is-fault", point(x, y - 14.0), point(x, y + 14.0));
-        let label =
-            Label::new(TextStyle::FAULT, &["breaker open"]).at(Anchor::start(point(caller.left, area.bottom + 9.0)));
-        canvas.label(label.around(caller).sliding().priority(Priority::High));
-    }
 }
 
-fn draw_station(canvas: &mut SceneCanvas<'_>, station: &Station<'_>) {
+fn draw_station(canvas: &mut SceneCanvas<'_>, tier: &TierView, station: &Station<'_>) {
     if let Some(tube) = station.tube {
-        tube.draw(canvas, &station.server.queue);
+        let class = if rows::is_in_background(tier, station.server) { "tube is-faint" } else { "tube" };
+        tube.draw(canvas, &station.server.queue, class);
     }
     station.slots.draw(canvas, station.slots_at(), &station.server.active);
     draw_machine(
@@ -230,7 +238,7 @@ fn draw_machine(canvas: &mut SceneCanvas<'_>, id: ProcessId, bounds: Rect, class
 fn draw_grid(canvas: &mut SceneCanvas<'_>, column: &Column<'_>, callers: &Callers) {
     let (tier, area, count) = (column.tier, column.area, column.tier.servers.len());
     let ids: Vec<ProcessId> = tier.servers.iter().map(|server| server.id).collect();
-    draw_inlet(canvas, callers, &ids, point(area.left, area.centre().y), &tier.rates, 16.0);
+    draw_inlet(canvas, callers, tier, &ids, point(area.left, area.centre().y), &tier.rates, 16.0);
     canvas.rect("enclosure", point(area.left, area.top), point(area.right, area.bottom));
     let names = NameWidths::of(canvas, ids);
     let cell_of = |across: usize| point(area.width() / across as f32, area.height() / count.div_ceil(across) as f32);
@@ -274,9 +282,7 @@ pub(super) fn explain_queue_bars(canvas: &mut SceneCanvas<'_>) {
 fn label_backlog(canvas: &mut SceneCanvas<'_>, view: &QueueingView, column: &Column<'_>) {
     let count = waiting_count(column.tier);
     let waiting = number(count) + " waiting";
-    let per_mark = column.stations.iter().find_map(|it| it.tube).map_or(1, |tube| tube.per_mark);
     let long = match column.tier.rates[Flow::Refused] {
-        _ if per_mark > 1 && count > 0 => format!("{waiting}, 1 mark = {}", number(per_mark)),
         0 if column.tier.workers == 0 && count == 0 => number(column.tier.rates.sent()) + " calls/s",
         0 => format!("{} calls/s, {waiting}", number(column.tier.rates.sent())),
         refused => format!("{waiting}, {}/s refused", number(refused)),

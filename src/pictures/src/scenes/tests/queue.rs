@@ -273,3 +273,43 @@ fn any_system_is_legible_and_all_its_servers_can_be_pressed() {
     crate::testing::save_sheet("systems", &sheet);
     assert!(all.is_empty(), "{}", all.join("\n"));
 }
+
+#[test]
+fn a_circuit_breaker_is_drawn_in_each_of_its_states_and_its_gap_is_named() {
+    let state = lab("with-a-budget", &[("load.tier.0.shed_after", "never"), ("load.client.calls.breaker", "20")]);
+    for (at, name) in [(4_000, "closed"), (6_500, "open"), (7_500, "half-open"), (14_000, "closed")] {
+        let text = words(&state, at);
+        assert!(text.contains(&format!("|circuit breaker |{name}|")), "at {at} ms: {text}");
+        assert_eq!(text.contains("|breaker open|"), at > 6_000, "at {at} ms: {text}");
+        legibility::assert_legible(&state, &[&format!(">{name}<")]);
+    }
+    assert!(!words(&lab("with-a-budget", &[]), 7_500).contains("breaker"));
+}
+
+#[test]
+fn a_mark_is_always_one_request_and_a_long_queue_is_a_band() {
+    for (id, is_band) in [("queue-of-a-thousand", true), ("queue-of-fifty", false)] {
+        let state = lab(id, &[]);
+        let waiting = view_at(&state, 20_000).tiers[0].servers[0].queue.len();
+        let markup = draw_scene(&state.facts(), DESK).unwrap().markup;
+        let mut outlines = markup.split("<path class=\"request t1\" d=\"").skip(1);
+        let has_mark_each = outlines.any(|rest| rest.split('"').next().unwrap().matches('M').count() == waiting);
+        assert_eq!((markup.contains("is-abandoned"), has_mark_each), (is_band, !is_band), "{id}");
+    }
+}
+
+#[test]
+fn the_share_of_answers_is_below_a_hundred_from_the_first_refusal_on() {
+    let state = lab("queue-of-fifty", &[]);
+    let view = (6_000..9_000).step_by(5).map(|at| view_at(&state, at)).find(|view| view.failures > 0).unwrap();
+    assert!(view.percent_answered < Some(100), "{:?}", view.percent_answered);
+}
+
+#[test]
+fn healthy_servers_give_way_to_a_slow_one_only_in_a_large_tier() {
+    for (id, faint) in [("one-slow-machine", 7), ("sinkhole", 0)] {
+        let state = lab(id, &[]);
+        state.seek(ms(10_000));
+        assert_eq!(draw_scene(&state.facts(), DESK).unwrap().markup.matches("tube is-faint").count(), faint, "{id}");
+    }
+}

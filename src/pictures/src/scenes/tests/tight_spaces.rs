@@ -4,9 +4,11 @@ use labs::Drawing;
 use model::testing::ms;
 use sim::{Action, ProcessId, Time};
 
+use super::DESK;
 use super::legibility::{assert_legible, faults_at, missing_parts};
 use super::{lab, labs};
 use crate::fixture::{TestLab, start_lab_with_settings};
+use crate::scenes::draw_scene;
 use crate::snapshot::Selection;
 use crate::viewport::Viewport;
 
@@ -102,4 +104,12 @@ fn a_phone_keeps_offsets_message_names_and_costs() {
         faults.extend(faults_at(&state, Viewport::NARROW, (354, 300), &|markup| missing_parts(markup, &parts)));
     }
     assert!(faults.is_empty(), "{faults:#?}");
+}
+
+#[test]
+fn a_ring_is_wider_than_a_number_of_three_digits() {
+    let state = lab("a-hundred-nodes", &[]);
+    let scene = draw_scene(&state.facts(), DESK).unwrap();
+    let text_width = DESK.metrics().width(crate::canvas::TextStyle::STRONG, "100");
+    assert!(2.0 * scene.arrangement.bodies[99].half_size.x >= text_width + 6.0);
 }

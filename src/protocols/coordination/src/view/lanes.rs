@@ -172,7 +172,9 @@ fn folded_round(write: LaneStep, token: Option<ValueCell>, highest: Option<Value
 
 /// Removes the latest remark about a wrong balance.
 fn remove_remark(steps: &mut Vec<LaneStep>) -> Option<LaneStep> {
-    let is_remark = |step: &LaneStep| step.tone == Tone::Fault && step.access.is_none() && step.activity.is_none();
+    let is_remark = |step: &LaneStep| {
+        step.tone == Tone::Fault && step.lane.is_some() && step.access.is_none() && step.activity.is_none()
+    };
     steps.iter().rposition(is_remark).map(|index| steps.remove(index))
 }
 
@@ -188,6 +190,32 @@ fn add_folded_row(steps: &mut Vec<LaneStep>, row: Option<LaneStep>, payouts: usi
     });
     steps.push(row);
     steps.extend(moved);
+}
+
+/// Appends one row for all that has happened since the last step in sight, with each track's present value. `latest`
+/// has the last value that each track has stored.
+fn add_present_row(steps: &mut Vec<LaneStep>, latest: [Option<ValueCell>; 3], turns: u64, payouts: usize) {
+    let is_in_sight =
+        |track: usize, cell: &ValueCell| steps.iter().rev().find_map(|it| stored_in(it, track)) == Some(cell);
+    let unseen =
+        latest.into_iter().enumerate().filter(|(track, cell)| cell.as_ref().is_some_and(|it| !is_in_sight(*track, it)));
+    let row = LaneStep { tone: Tone::Remark, stored: unseen.collect(), ..LaneStep::default() };
+    let Some(lane) = row.stored.first().and_then(|(_, cell)| cell.as_ref()?.writer) else { return };
+    let Some(balance) = stored_in(&row, BALANCE).map(|cell| cell.text.clone()) else {
+        return steps.push(LaneStep { lane: Some(lane), text: label!("takes its turn", "its turn"), ..row });
+    };
+    let (text, tone) = if balance == balance_after(payouts).to_string() {
+        (label!("the balance is right", "balance is right", "correct"), Tone::Remark)
+    } else {
+        (wrong_balance(&balance, payouts), Tone::Fault)
+    };
+    remove_remark(steps);
+    steps.push(LaneStep { lane: Some(0), text: more_payouts(turns), ..row });
+    steps.push(LaneStep { lane: Some(1), text, tone, ..LaneStep::default() });
+}
+
+fn more_payouts(count: u64) -> Label {
+    vec![count_with_noun(count, "more payout"), format!("{count} more")]
 }
 
 /// Words a span in seconds, rounded up to a tenth.
@@ -602,14 +630,17 @@ impl Builder<'_> {
     }
 
     /// Returns the steps, with one row in the place of each run of ordinary rounds. Until there is a verdict, the
-    /// latest two rounds stay as they are.
+    /// latest two rounds stay as they are. After it, one row follows the run, so that the verdict stays in sight.
     fn folded(self) -> Vec<LaneStep> {
         let has_verdict = self.has_verdict();
         let first_recent = self.is_notable.len().saturating_sub(if has_verdict { 0 } else { 2 });
         let (mut steps, mut run): (Vec<LaneStep>, Option<LaneStep>) = (Vec::new(), None);
-        let (mut turns, mut writes, mut token, mut highest) = (0, 0, None, None);
+        let (mut turns, mut writes, mut highest) = (0, 0, None);
+        let mut latest: [Option<ValueCell>; 3] = Default::default();
         for (round, step) in self.steps {
-            token = stored_in(&step, LOCK).cloned().or(token);
+            for (track, cell) in step.stored.iter().filter(|(_, cell)| cell.is_some()) {
+                latest[*track].clone_from(cell);
+            }
             highest = stored_in(&step, HIGHEST_TOKEN).cloned().or(highest);
             let is_write = stored_in(&step, BALANCE).is_some();
             if round.is_none_or(|round| round >= first_recent || self.is_notable[round]) {
@@ -618,25 +649,19 @@ impl Builder<'_> {
                 steps.push(step);
             } else if is_write {
                 turns += 1;
-                let text = vec![count_with_noun(turns, "more payout"), format!("{turns} more")];
-                run = Some(folded_round(step, token.clone(), highest.clone(), text));
+                run = Some(folded_round(step, latest[LOCK].clone(), highest.clone(), more_payouts(turns)));
             }
             writes += usize::from(is_write);
         }
-        // What follows a verdict is only counted.
-        match run.as_ref().and_then(|row| stored_in(row, BALANCE)).filter(|_| has_verdict) {
-            Some(ValueCell { text: balance, .. }) => {
-                let count = count_with_noun(turns, "payout");
-                remove_remark(&mut steps);
-                let (text, tone) = if *balance == balance_after(writes).to_string() {
-                    (label!("{count} later, the balance is right", "later: still right"), Tone::Remark)
-                } else {
-                    let wrong = &wrong_balance(balance, writes)[0];
-                    (label!("{count} later, {wrong}", "later, {wrong}"), Tone::Fault)
-                };
-                steps.push(LaneStep { text, tone, ..LaneStep::default() });
+        if has_verdict {
+            let count = steps.len();
+            add_present_row(&mut steps, latest, turns, writes);
+            // A token that has been released ends in its row.
+            if let Some(row) = steps.get_mut(count).filter(|_| self.holder.is_none()) {
+                row.stored.push((LOCK, None));
             }
-            None => add_folded_row(&mut steps, run, writes),
+        } else {
+            add_folded_row(&mut steps, run, writes);
         }
         steps
     }

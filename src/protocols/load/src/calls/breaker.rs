@@ -2,6 +2,7 @@
 //!
 //! While it is open only the probe counts, because older calls say nothing about the current state.
 
+use model::view::scene::queue::BreakerState;
 use sim::Time;
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
@@ -27,6 +28,14 @@ impl CircuitBreaker {
     /// Whether it is open or half-open.
     pub fn is_tripped(&self) -> bool {
         self.state != State::Closed
+    }
+
+    pub const fn state(&self) -> BreakerState {
+        match self.state {
+            State::Closed => BreakerState::Closed,
+            State::Open(_) => BreakerState::Open,
+            State::Probing => BreakerState::HalfOpen,
+        }
     }
 
     pub(super) fn allows_call(&self, now: Time) -> bool {

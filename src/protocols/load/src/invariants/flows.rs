@@ -36,6 +36,8 @@ pub(crate) struct NodeFlows {
 #[derive(Clone, Debug, Default)]
 pub(crate) struct TierFlows {
     pub totals: Traffic,
+    /// The number of its callers whose circuit breaker is open or half-open.
+    tripped_breakers: u32,
     /// The totals at the end of each window.
     closed: ChunkedVec<TierSample>,
 }
@@ -74,6 +76,12 @@ impl FlowMeters {
         self.record(id, Flow::Late, 1);
     }
 
+    /// Records that the circuit breaker of one of a tier's callers has tripped, or has closed again.
+    pub(super) fn record_breaker_change(&mut self, tier: usize, is_tripped: bool) {
+        let count = &mut self.tiers[tier].tripped_breakers;
+        *count = if is_tripped { *count + 1 } else { *count - 1 };
+    }
+
     pub(super) fn record_failure(&mut self, at: Time) {
         self.failures += 1;
         match self.outages.last_mut() {
@@ -101,7 +109,8 @@ impl FlowMeters {
     /// Ends a window. `waiting` returns the length of a node's queue.
     pub(super) fn close_window(&mut self, waiting: &dyn Fn(usize) -> u32) {
         for tier in &mut self.tiers {
-            tier.closed.push(TierSample { calls: tier.totals, backlog: 0 });
+            let is_breaker_tripped = tier.tripped_breakers > 0;
+            tier.closed.push(TierSample { calls: tier.totals, backlog: 0, is_breaker_tripped });
         }
         for (index, node) in self.nodes.iter_mut().enumerate() {
             if node.recent.len() > MOVING_AVERAGE_WINDOWS {
@@ -127,6 +136,10 @@ pub(crate) const fn span_of(windows: usize) -> Span {
 }
 
 impl NodeFlows {
+    pub(super) fn has_recent_retries(&self, windows: usize) -> bool {
+        self.totals[Flow::Retry] > self.recent[self.recent.len().saturating_sub(windows + 1)][Flow::Retry]
+    }
+
     /// Returns the rates in the latest windows.
     pub(crate) fn rates(&self, windows: usize) -> Traffic {
         let last = self.recent.len() - 1;

@@ -45,6 +45,7 @@ struct CallerAccount {
     stats: CallStats,
     budget: Option<u32>,
     left: u32,
+    is_breaker_tripped: bool,
 }
 
 impl InvariantMonitor {
@@ -83,6 +84,11 @@ impl InvariantMonitor {
         self.meters.recent(at)
     }
 
+    /// Whether a node was sent a retry in its last so many windows.
+    pub(crate) fn has_recent_retries(&self, id: ProcessId, windows: usize) -> bool {
+        self.meters.flows.nodes[id.index()].has_recent_retries(windows)
+    }
+
     fn check_server(&mut self, at: Time, process: ProcessId, server: Option<&Server>, violations: &mut Vec<Violation>) {
         let index = process.index();
         let Some(server) = server else {
@@ -113,9 +119,13 @@ impl InvariantMonitor {
         }
     }
 
-    /// Records a caller's extra calls, and checks its key routing and retry budget.
+    /// Records a caller's extra calls and its circuit breaker, and checks its key routing and retry budget.
     fn check_caller(&mut self, id: ProcessId, caller: Option<&Caller>, violations: &mut Vec<Violation>) {
         let account = &mut self.callers[id.index()];
+        let is_tripped = caller.is_some_and(|caller| caller.breaker.is_tripped());
+        if core::mem::replace(&mut account.is_breaker_tripped, is_tripped) != is_tripped {
+            self.meters.flows.record_breaker_change(self.config.tier_of(id).map_or(0, |own| own + 1), is_tripped);
+        }
         let Some(caller) = caller else {
             *account = CallerAccount::default();
             return;

@@ -71,6 +71,7 @@ pub(super) fn view(run: &Measured<'_>, timeline: &Timeline<Load>) -> KeysView {
         hot_writes: run.client.requests_per_second * hot_percent / 100 * (keys.write_share.0 / (Share::ALL.0 / 100))
             / 100,
         database: database(run).map(|id| run.load(id, windows)),
+        database_gets_retries: database(run).is_some_and(|id| run.world.monitor().has_recent_retries(id, windows)),
         database_timeout: run.config.tiers.first().map(|tier| tier.downstream_calls.timeout).unwrap_or_default(),
         database_history,
         designs,

@@ -105,7 +105,11 @@ impl Moment<'_> {
             return Some(0);
         }
         let due = due_since(0);
-        Some(100 * answered / if due >= ended + OVERDUE_MIN { due } else { ended })
+        let percent = 100 * answered / if due >= ended + OVERDUE_MIN { due } else { ended };
+        // A failure counts at once, although its window hasn't ended.
+        let open_window = Time::ZERO + span_of(self.windows);
+        let has_just_failed = self.meters.flows.outages.last().is_some_and(|(_, last)| *last >= open_window);
+        Some(if has_just_failed { percent.min(99) } else { percent })
     }
 
     fn tail_latency(&self) -> Vec<(Time, Span)> {
@@ -128,15 +132,15 @@ impl Moment<'_> {
             timeout: config.config_for_calls_to_tier(index).timeout,
             has_retries: false,
             tokens: None,
-            is_breaker_open: false,
+            breakers: Vec::new(),
             rates: flows.sample(self.windows - self.recent, self.windows).calls.per_second(span_of(self.recent)),
             totals: flows.totals,
         };
         let callers =
             (0..self.load.process_count()).map(ProcessId).filter(|id| config.tier_of(*id) == index.checked_sub(1));
-        for caller in callers.filter_map(|id| self.world.process(id)?.caller()) {
+        for (id, caller) in callers.filter_map(|id| Some((id, self.world.process(id)?.caller()?))) {
             view.has_retries |= caller.config.max_retries > 0;
-            view.is_breaker_open |= caller.breaker.is_tripped();
+            view.breakers.extend(caller.config.breaker_threshold.map(|_| (id, caller.breaker.state())));
             if let Some((tenths, most)) = caller.retry_budget.token_tenths_left().zip(caller.config.max_retry_tokens) {
                 let (left, all) = view.tokens.unwrap_or_default();
                 view.tokens = Some((left + tenths / TENTHS_PER_TOKEN, all + most));
