@@ -38,7 +38,8 @@ let resets = false;
 const section = () => {
   const plate = filling();
   if (tried && plate === tried.plate) return tried.id;
-  if (plate) return headings.findLast(heading => heading.compareDocumentPosition(plate) & Node.DOCUMENT_POSITION_FOLLOWING)?.id ?? 'text';
+  // A course's first lab comes before the heading of its section, in the same row.
+  if (plate) return (headings.findLast(heading => heading.compareDocumentPosition(plate) & Node.DOCUMENT_POSITION_FOLLOWING) ?? headings.find(heading => plate.closest('.place')?.parentElement?.contains(heading)))?.id ?? 'text';
   if (asked?.y === scrollY) return asked.id;
   return headings.findLast(heading => heading.getBoundingClientRect().top < innerHeight / 2)?.id ?? 'text';
 };

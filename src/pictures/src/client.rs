@@ -56,11 +56,7 @@ impl<'a> Person<'a> {
     pub(super) fn draw(&self, layout: &Layout, selected: bool, canvas: &mut Canvas) -> Markup {
         let (view, at, live) = (self.view, layout.position(self.view.id), crate::IS_IN_PAGE);
         canvas.reserve_process(self.bounds(layout));
-        let label = || {
-            let Some(name) = self.people.name_of(view.id) else { return client_aria_label(view) };
-            let waits = view.pending_op.as_ref().map_or_else(String::new, |(op, _)| [", waits for ", op].concat());
-            [name, ", client ", &view.name, &waits].concat()
-        };
+        let label = || client_aria_label(view, self.people.name_of(view.id));
         html! {
             g.client.(outcome_class(self.last_outcome)) data-client=(view.name) data-process=(view.id.0)
                 role=[live.then_some("button")] tabindex=[live.then_some("-1")] aria-label=[live.then(label)]

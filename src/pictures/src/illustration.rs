@@ -36,8 +36,8 @@ pub struct Overlay {
     pub arrange: fn(&View, Viewport, Arrangement) -> Layout,
     /// Draws a server's pressable area.
     pub server: fn(&NodeView, &Layout, ProcessArea, &str, NodeFlags) -> Markup,
-    /// Draws a client's pressable area.
-    pub client: fn(&ClientView, ProcessArea, bool) -> Markup,
+    /// Draws a client's pressable area, given the name of its person.
+    pub client: fn(&ClientView, Option<&str>, ProcessArea, bool) -> Markup,
 }
 
 pub(crate) static OVERLAY: Overlay =
@@ -109,11 +109,11 @@ fn draw_server_button(
 }
 
 /// Draws the button that covers a client.
-fn draw_client_button(view: &ClientView, body: ProcessArea, selected: bool) -> Markup {
+fn draw_client_button(view: &ClientView, person: Option<&str>, body: ProcessArea, selected: bool) -> Markup {
     let live = crate::IS_IN_PAGE;
     html! {
         g.client data-client=(view.name) data-process=(view.id.0)
-            role=[live.then_some("button")] tabindex=[live.then_some("-1")] aria-label=[live.then(|| node::client_aria_label(view))]
+            role=[live.then_some("button")] tabindex=[live.then_some("-1")] aria-label=[live.then(|| node::client_aria_label(view, person))]
             aria-pressed=[live.then_some(if selected { "true" } else { "false" })]
             transform={ "translate(" (Coord(body.at.x)) " " (Coord(body.at.y)) ")" } {
             (draw_hit_area(body, selected))

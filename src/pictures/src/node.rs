@@ -192,9 +192,9 @@ pub fn elapsed_tick_count(timer: TimerView, now: Time) -> usize {
 }
 
 /// Returns a client's accessible name.
-pub(super) fn client_aria_label(view: &ClientView) -> String {
+pub(super) fn client_aria_label(view: &ClientView, person: Option<&str>) -> String {
     let waits = view.pending_op.as_ref().map_or_else(String::new, |(op, _)| [", waits for ", op].concat());
-    ["Client ", &view.name, &waits].concat()
+    person.map_or_else(|| ["Client ", &view.name, &waits].concat(), |name| [name, ", a client", &waits].concat())
 }
 
 /// Draws a person, centred on the origin.

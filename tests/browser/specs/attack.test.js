@@ -15,8 +15,14 @@ import { binary, serve } from '../lib/site.js';
 const LESSON = 'operating-it/finding-the-bug/';
 const clock = async (root) => Number(await root.locator('[data-clock]').getAttribute('data-us'));
 
+/** Opens what is folded away under the verdict. */
+async function unfold(root) {
+  if (!(await root.locator('.attack-more[open]').count())) await root.getByText('Runs and options').click();
+}
+
 /** Saves the lab's file, runs the command that the page offers, and returns its output. */
 async function onCommandLine(page, root, lab) {
+  await unfold(root);
   await root.getByText('The same runs on the command line').click();
   const [download] = await Promise.all([page.waitForEvent('download'), button(root, `Save ${lab}.toml`).click()]);
   const cwd = mkdtempSync(`${tmpdir()}/attack-`);
@@ -42,6 +48,8 @@ describe('an attack', () => {
     assert.deepEqual(record.requests.filter((url) => /worker|attack|scripts/.test(url)), [], 'nothing of it is fetched before the press');
     await button(root, 'Attack it').click();
     const [, seed] = /^Broken in run (\d+) It had \d+ faults, but one is enough\.$/.exec(await verdict(root));
+    assert.equal(await root.locator('.tiles').isVisible(), false, 'the runs are folded away');
+    await unfold(root);
     assert.equal(await root.locator('.shrink-rows li:last-child').innerText(), '1 fault');
     const broken = await until('the failure in the lab', () => clock(root), (us) => us !== own);
     await root.locator('.shrink-rows').evaluate((rows) => Promise.all(rows.getAnimations({ subtree: true }).map((one) => one.finished)));
@@ -64,15 +72,16 @@ describe('an attack', () => {
   test('can be stopped and resumed, opens a tile by keys, and never says “correct”', async () => {
     const { page, context, root } = await open('second-bug');
     await page.getByRole('button', { name: 'votes on disk' }).first().click();
-    await root.locator('.attack-counts').filter({ hasText: /^[1-9]/ }).waitFor();
+    await root.locator('.attack-progress').filter({ hasText: /^[1-9].* of 2,000 runs$/ }).waitFor();
     await button(root, 'Stop').click();
     assert.match(await verdict(root), /^Stopped after [\d,]+ runs?\. None broke\.$/);
     await button(root, 'Keep hunting').click();
     assert.equal(await verdict(root, /^Survived/), 'Survived 2,000 runs. That’s evidence, not proof. Linearizability wasn’t checked.');
+    await unfold(root);
     await root.locator('.tiles').press('Home');
     await root.locator('.tiles').press('ArrowRight');
     await root.locator('.tiles').press('Enter');
-    await root.getByText('In the lab: run 2', { exact: true }).waitFor();
+    await root.getByText('The lab shows run 2.', { exact: true }).waitFor();
     await context.close();
   });
 
@@ -80,9 +89,10 @@ describe('an attack', () => {
     const { context, root } = await open('two-judges', phone);
     await button(root, 'Attack it').tap();
     assert.match(await verdict(root), /^Survived 200 runs/);
+    await unfold(root);
     await root.getByRole('checkbox', { name: /linearizable/ }).tap();
     await verdict(root, /^Broken/);
-    assert.match(await root.locator('.attack-found').innerText(), /^Broken promise, “The clients.* is linearizable”: .* read /);
+    assert.match(await root.locator('.attack-found').innerText(), /^“The clients.* is linearizable”: .* read /);
     await button(root, 'See it in the lab').tap();
     await root.locator('.closer').waitFor({ state: 'hidden' });
     await context.close();
@@ -92,8 +102,9 @@ describe('an attack', () => {
     const { page, context, record, root } = await open('oversold', {}, 'consistency/partition/');
     const checked = () => root.locator('.attack-checked').innerText();
     await button(root, 'Attack it').click();
-    assert.match(await verdict(root), /^Broken in run 1 /);
-    assert.equal(await checked(), 'Checked: The shop never sells more lamps than it has.');
+    assert.equal(await verdict(root), 'This lab breaks its promise by itself, so an attack has nothing to add.');
+    assert.match(await root.locator('.attack-found').innerText(), /^“The shop never sells more lamps than it has”: /);
+    assert.equal(await root.locator('.tiles').count(), 0);
     assert.match(await onCommandLine(page, root, 'oversold'), /own run breaks .* never sells more lamps/);
 
     await root.locator('.control[data-key="regions.stock"] button').last().click();
@@ -109,11 +120,27 @@ describe('an attack', () => {
     await context.close();
   });
 
+  test('offers to attack the fix of a lab that fails by itself, and leads back to the reader’s run', async () => {
+    const { context, record, root } = await open('twice', {}, 'what-breaks/slow-dead-or-lost/');
+    const deduplicates = () => root.locator('.row [data-key="app.idempotency_keys"] [data-value="true"]').getAttribute('aria-pressed');
+    await button(root, 'Attack it').click();
+    await verdict(root, /by itself/);
+    assert.equal(await root.locator('.attack-fix').innerText(), 'The fix: Use idempotency keys.');
+    await button(root, 'Attack the fix').press('Enter');
+    assert.match(await verdict(root, /^Survived/), /^Survived 200 runs/);
+    assert.equal(await deduplicates(), 'true');
+    assert.equal(await root.locator(':focus').innerText(), 'Attack again');
+    await button(root, 'Back to your run').click();
+    await until('the lesson’s settings', deduplicates, (pressed) => pressed === 'false');
+    assert.deepEqual(record.errors, []);
+    await context.close();
+  });
+
   test('passes no challenge for the reader', async () => {
     const { page, context, root } = await open('aim-one-fault');
     await button(root, 'Attack it').click();
     await verdict(root, /^Broken/);
-    await root.getByText(/In the lab: run \d+, shrunk/).waitFor();
+    await root.getByText(/The lab shows run \d+, with only/).waitFor();
     assert.equal(await page.locator('[data-passed]').count(), 0);
     await context.close();
   });

@@ -53,7 +53,7 @@ describe('the lessons', () => {
   }
 
   test('a challenge’s lab repeats the goal only where the list of goals isn’t beside it', async (t) => {
-    for (const [options, line] of [[laptop, /^Challenge\s+0 of 2 goals reached, no rule broken\s*1 fault left$/], [phone, /Keep two leaders/]]) {
+    for (const [options, line] of [[laptop, /^1 fault left\s*Challenge\s+0 of 2 goals reached, no rule broken$/], [phone, /Keep two leaders/]]) {
       const plate = await mount(await open(t, pages.lesson, options), 'hold-two-leaders');
       await plate.root.locator('.trial-left').waitFor();
       assert.match(await plate.root.locator('.trial').innerText(), line);

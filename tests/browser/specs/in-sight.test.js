@@ -132,14 +132,14 @@ test('charts without data say so', async (t) => {
   await seen(plate.root.getByText('Nothing has been measured yet'));
 });
 
-test('on a phone, full screen shows the controls, and an attack its verdict and its runs', async (t) => {
+test('on a phone, full screen shows the controls, and an attack its verdict and its fix', async (t) => {
   const plate = await open(t, phone, 'consistency/partition/', 'oversold');
   await plate.button('full-screen').tap();
   await plate.page.waitForFunction(() => document.fullscreenElement);
   await seen(plate.root.locator('.plate-title, .row button'));
   await plate.root.locator('.to-attack').tap();
   await plate.root.locator('.attack-found').waitFor();
-  await seen(plate.root.locator('.attack-verdict, .attack-found, .attack-plan, .tiles, .attack-see'));
+  await seen(plate.root.locator('.attack-verdict, .attack-found, .attack-fix, .attack-see'));
 });
 
 test('both menus reconnect a machine that is cut off, and only that one', async (t) => {

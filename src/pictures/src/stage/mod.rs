@@ -469,7 +469,7 @@ fn draw_client(pic: &Picture, nth: usize, canvas: &mut Canvas) -> Markup {
     let Some(client) = pic.visible_clients().nth(nth) else { return Markup::default() };
     let selected = pic.selected == Some(client.id);
     if let (Some(body), Some((_, overlay))) = (pic.process_area(client.id), &pic.illustration) {
-        return (overlay.client)(client, body, selected);
+        return (overlay.client)(client, pic.named_clients.name_of(client.id), body, selected);
     }
     let person = pic.person(client);
     match &pic.replicas {

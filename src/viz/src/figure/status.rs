@@ -121,7 +121,7 @@ fn render_effect(state: &LabState, effect: &EffectSummary, headline: Option<&Hea
         return html! {
             (render_length_mark(if shows_effect(&all) { letters_with(&all) } else { all.chars().count() }))
             span.broken { (promise) } " " (render(&text))
-            @if shows_effect(&all) { " " span.effect { (render(&effect.sentence)) } }
+            @if shows_effect(&all) { " " span.now-more { (render(&effect.sentence)) } }
             (render_why_button(state, state.event_to_explain(None))) (compare)
         };
     }
@@ -135,8 +135,8 @@ fn render_effect(state: &LabState, effect: &EffectSummary, headline: Option<&Hea
     html! {
         (render_length_mark(letters_with(echo.as_deref().or(news.as_deref()).unwrap_or_default())))
         @if let Some(echo) = &echo { (render(echo)) " " }
-        span.effect { (render(&effect.sentence)) }
-        @if let Some(news) = &news { " " (render(news)) }
+        span data-effect { (render(&effect.sentence)) }
+        @if let Some(news) = &news { " " span.now-more { (render(news)) } }
         (render_why_button(state, asks)) (compare)
     }
 }

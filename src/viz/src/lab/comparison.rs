@@ -79,6 +79,8 @@ pub struct Divergence {
 /// The run that the main run is compared with, and what its picture needs.
 pub(crate) struct SecondRun {
     name: String,
+    /// Whether it is another branch of the main run, so that the main run needs its letter too.
+    pub(super) is_branch: bool,
     pub(crate) run: RefCell<Run>,
     pub(crate) scenario: RefCell<Scenario>,
     /// See [`pictures::facts::LabFacts::memory`].
@@ -86,8 +88,14 @@ pub(crate) struct SecondRun {
 }
 
 impl SecondRun {
-    pub(super) fn new(name: String, run: Run) -> Self {
-        Self { name, scenario: RefCell::new(run.scenario()), run: RefCell::new(run), memory: TypeMap::default() }
+    pub(super) fn new(name: String, is_branch: bool, run: Run) -> Self {
+        Self {
+            name,
+            is_branch,
+            scenario: RefCell::new(run.scenario()),
+            run: RefCell::new(run),
+            memory: TypeMap::default(),
+        }
     }
 }
 

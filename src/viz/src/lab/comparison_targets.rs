@@ -50,8 +50,9 @@ impl ComparisonTarget {
 
 impl LabState {
     fn run_name(&self) -> String {
-        let (branch, runs) = self.snapshot.with_untracked(|s| (s.branch, s.branches.len()));
-        if runs > 1 { ["This run, ", &branch_letter(branch).to_string()].concat() } else { "This run".to_owned() }
+        let has_letter = self.comparison.second.borrow().as_ref().is_some_and(|second| second.is_branch);
+        let branch = self.snapshot.with_untracked(|snapshot| snapshot.branch);
+        if has_letter { ["This run, ", &branch_letter(branch).to_string()].concat() } else { "This run".to_owned() }
     }
 
     /// Recomputes the comparison, if there is one.
@@ -131,8 +132,10 @@ impl LabState {
     /// Starts comparing the run with one of its candidates.
     pub fn compare_with(&self, target: &ComparisonTarget) {
         let candidate = self.comparison_candidates().into_iter().find(|candidate| candidate.target == *target);
-        let started = candidate
-            .and_then(|it| Some(self.target_scenario(target)?.start().map(|run| SecondRun::new(it.name, run))));
+        let is_branch = matches!(target, ComparisonTarget::Branch(_));
+        let started = candidate.and_then(|it| {
+            Some(self.target_scenario(target)?.start().map(|run| SecondRun::new(it.name, is_branch, run)))
+        });
         match started {
             Some(Ok(second)) => {
                 self.comparison.second.replace(Some(second));

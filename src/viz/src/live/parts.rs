@@ -50,6 +50,10 @@ pub fn keep_part_drawn(place: Element, state: &Rc<LabState>, (name, draw): Part)
         if is_loading || last.borrow().as_ref().is_some_and(|last| last.markup() == html) {
             return;
         }
+        if !can_wait && !state.is_lesson_run.get() {
+            // The sentence about the reader's change may quote these figures.
+            task.end_pause();
+        }
         let wanted = Rc::new(MarkupTree::parse(html));
         let known = last.replace(Some(Rc::clone(&wanted)));
         let focused = document().active_element().filter(|el| place.contains(Some(el)));

@@ -44,6 +44,11 @@ pub struct RenderTask {
 }
 
 impl RenderTask {
+    /// Lets the part be drawn in the next free frame.
+    pub(crate) fn end_pause(&self) {
+        self.next_allowed_ms.set(0.0);
+    }
+
     /// Creates a task whose work happens after its turn, where it can't be timed.
     pub fn with_min_pause(min_pause_ms: f64) -> Self {
         Self { min_pause_ms, ..Self::default() }

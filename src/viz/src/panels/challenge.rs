@@ -67,7 +67,7 @@ fn render_standing(
                 " " (words::render_caption(text)) " "
                 span.trial-note {
                     @if *state != GoalState::Open && !is_passed { "reached" }
-                    @if let Some(finding) = finding.as_ref().filter(|_| next == Some(nth)) { (describe(finding)) }
+                    @if let Some(finding) = finding.as_ref().filter(|it| next == Some(nth) && it.progress.is_some()) { (describe(finding)) }
                 }
             }
         }

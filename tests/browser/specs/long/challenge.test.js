@@ -142,7 +142,7 @@ describe('the challenge “Two leaders for five seconds”', () => {
     const { links } = await plate.state();
     assert.equal(links[[leader, large[0]].sort().join('-')], 'both');
     assert.equal(links[[leader, large[1]].sort().join('-')], 'none');
-    assert.match(await said(plate).innerText(), /The one fault that you may use is used/);
+    assert.match(await said(plate).innerText(), /You’ve used your one fault/);
     assert.match(await words(plate, 'budget'), /Used so far: 1/);
     await context.close();
   });

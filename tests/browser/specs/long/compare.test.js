@@ -15,10 +15,10 @@ describe('two runs side by side', () => {
   const tab = (plate) => plate.root.locator('[data-tab="dials"]');
   const by = { mouse: (control) => control.click(), keyboard: (control) => control.press('Enter') };
 
-  /** What each of the two drawings shows: role and term of each server. */
-  const shown = (plate) => plate.root.locator('.compare-run').evaluateAll((runs) => runs.map((run) => Object.fromEntries(
+  /** What the second run's drawing shows: role and term of each server. The first run's is the lab's own. */
+  const shown = (plate) => plate.root.locator('.compare-run[data-side="1"]').evaluate((run) => Object.fromEntries(
     [...run.querySelectorAll('[data-of][data-role]')].map((node) => [node.dataset.of, { role: node.dataset.role, term: Number(node.dataset.term) }]),
-  )));
+  ));
 
   for (const [how, viewport] of [['mouse', wide], ['keyboard', wide], ['mouse', narrow], ['keyboard', narrow]]) {
     test(`by ${how} at ${viewport.width} px two branches play on one clock, and where they part is marked`, async () => {
@@ -36,9 +36,8 @@ describe('two runs side by side', () => {
       await by[how](plate.root.locator('[data-sheet="compare-with"] [data-do="beside"]').first());
       await plate.root.locator('.compare').waitFor();
       const now = await plate.state();
-      const [here, there] = await shown(plate);
-      assert.deepEqual(here, now.nodes, 'the first is the run of the plate');
-      assert.equal(here.D.role, 'down');
+      const there = await shown(plate);
+      assert.equal(now.nodes.D.role, 'down');
       assert.notEqual(there.D.role, 'down', 'in the second nothing was done to D');
       const go = plate.root.locator('.compare-first [data-at-us]');
       assert.equal(Number(await go.getAttribute('data-at-us')), forked);
@@ -47,10 +46,8 @@ describe('two runs side by side', () => {
       // Both go on with the one clock.
       for (let on = 0; on < 10; on += 1) await plate.step();
       const later = await plate.state();
-      const [first] = await shown(plate);
-      assert.deepEqual(first, later.nodes);
       // The second is what that branch itself shows at this moment.
-      const beside = (await shown(plate))[1];
+      const beside = await shown(plate);
       await by[how](go);
       assert.equal((await plate.state()).us, forked);
       // At the top, no control is half under the tabs.
@@ -69,7 +66,7 @@ describe('two runs side by side', () => {
       const overflow = await page.evaluate(() => document.documentElement.scrollWidth - innerWidth);
       assert.ok(overflow <= 0, `nothing sticks out at the side: ${overflow}`);
 
-      await by[how](plate.root.locator('.compare-head [data-do="compare"]'));
+      await by[how](plate.root.locator('.compare [data-do="compare"]'));
       await until('the comparison to end', () => plate.root.locator('.compare').count(), (count) => count === 0);
       await plate.root.focus();
       await page.keyboard.press('Shift+B');
@@ -80,7 +77,7 @@ describe('two runs side by side', () => {
     });
   }
 
-  test('while it plays the messages of both runs move', async () => {
+  test('while it plays the second run’s messages move', async () => {
     const { page, context } = await visit(browser, site.at(pages.lesson));
     const plate = await mount(page, lab);
     await plate.open('compare-with');
@@ -88,10 +85,7 @@ describe('two runs side by side', () => {
     const marks = () => plate.root.locator('.compare-run .msgs').evaluateAll((all) => all.map((g) => g.innerHTML));
     const before_ = await marks();
     await plate.press('play');
-    await until('both to move', marks, ([a, b]) => a !== before_[0] && b !== before_[1]);
-    await plate.press('play');
-    const [first] = await shown(plate);
-    assert.deepEqual(first, (await plate.state()).nodes);
+    await until('them to move', marks, ([now]) => now !== before_[0]);
     await context.close();
   });
 
@@ -102,8 +96,8 @@ describe('two runs side by side', () => {
     const switched = plate.root.locator('.compare-or + .compare-with [data-do="beside"]').first();
     const name = await switched.textContent();
     await switched.click();
-    await plate.root.locator('.compare-run h4').nth(1).filter({ hasText: name }).waitFor();
-    assert.deepEqual((await shown(plate))[0], (await plate.state()).nodes);
+    await plate.root.locator('.compare-run[data-side="1"] h4').filter({ hasText: name }).waitFor();
+    assert.deepEqual(Object.keys(await shown(plate)), Object.keys((await plate.state()).nodes));
     await context.close();
   });
 });

@@ -100,7 +100,7 @@ describe('luck and settings', () => {
     await seed.press('Enter');
     assert.equal((await plate.state()).us, first.us);
     await sheet.getByText('Compare with the run before').click();
-    await plate.root.locator('.compare-run').nth(1).getByText(`seed ${own + 1n}`).waitFor();
+    await plate.root.locator('.compare-run[data-side="1"]').getByText(`seed ${own + 1n}`).waitFor();
     assert.equal(await plate.root.locator('.compare').evaluate((el) => el === document.activeElement), true);
     await plate.open('dials');
     await plate.press('own-seed');

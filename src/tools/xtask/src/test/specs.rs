@@ -36,6 +36,7 @@ const RELEASE_TIER_SPECS: &[&str] = &[
     "budgets",
     "drawings",
     "dropped",
+    "effects",
     "first-repair",
     "in-sight",
     "lab-mounts",

@@ -27,12 +27,9 @@ pub(super) fn CompareSheet() -> impl IntoView {
     view! {
         <Show when=move || lab.with(|state| state.comparison.runs.get().is_some())>
             <div class="compare" role="group" aria-label="Two runs side by side" tabindex="-1">
-                <div class="compare-head">
-                    <h3>"Side by side"</h3>
-                    <button class="btn is-quiet" type="button" data-do="compare" on:click=move |_| lab.update(LabState::end_comparison)>"End the comparison"</button>
-                </div>
                 <Picture part="compare" draw=render_both_runs class="compare-pair"/>
                 {lab.reactive_view(first_difference_view)}
+                <button class="btn compare-end" type="button" data-do="compare" on:click=move |_| lab.update(LabState::end_comparison)>"End the comparison"</button>
             </div>
         </Show>
         <p class="compare-or">"A second run plays beside this one, on the same clock. Compare with:"</p>

@@ -15,6 +15,7 @@ use core::cell::{RefCell, RefMut};
 use std::rc::Rc;
 
 use model::view::EventView;
+use pictures::snapshot::{Snapshot, SnapshotRequest};
 use reactive_graph::prelude::*;
 use reactive_graph::signal::ArcTrigger;
 use registry::Scenario;
@@ -140,8 +141,10 @@ impl LabState {
             baseline.is_awaited = true;
             return None;
         }
-        let (snapshot, jitter) = (self.snapshot.get_untracked(), self.jitter());
+        let jitter = self.jitter();
         let effect = self.with_run(|run| {
+            // The lab's own snapshot may be of an earlier moment: announcements are drawn before it is replaced.
+            let snapshot = Snapshot::of(run, SnapshotRequest::default(), None);
             let stake = &self.lesson_text.stake;
             let runs = difference::Runs::read(run, &snapshot, &mut baseline.run, stake, change.at, jitter);
             let actions = change.events(run);

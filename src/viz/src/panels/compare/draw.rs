@@ -57,7 +57,7 @@ pub fn render_both_runs(state: &LabState) -> Markup {
         }
     };
     html! {
-        @for (nth, side) in pair.runs.iter().enumerate() {
+        @for (nth, side) in pair.runs.iter().enumerate().rev() {
             div.compare-run role="group" aria-label=(side.name) data-side=(nth) {
                 h4 { (side.name) }
                 p.compare-sum { (render_narration(state, &run_summary_text(side), &words::process_names(&side.snapshot.view))) }

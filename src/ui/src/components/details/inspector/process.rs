@@ -146,7 +146,7 @@ fn client_details_view(state: &LabState, client: &ClientView) -> AnyView {
             Some((op, since)) => {
                 let waited = whole_ms(Time(state.snapshot.get().view.at.since(*since).0));
                 vec![
-                    fact_row("waits for", op.clone()),
+                    fact_row("waits for", state.retell(op)),
                     fact_row("since", format!("{} ms, for {waited} ms", whole_ms(*since))),
                 ]
             }
@@ -161,6 +161,6 @@ fn client_details_view(state: &LabState, client: &ClientView) -> AnyView {
         rows.push(fact_row("outcome unknown", client.timed_out_ops.to_string()));
         tables.push(fact_table("What it knows", "", rows));
     }
-    view! { <h3>{markup_view(words::render_process_name(&client.name))}" "<small>"client"</small></h3>{tables} }
+    view! { <h3>{markup_view(words::render_process_name(&state.retell(&client.name)))}" "<small>"client"</small></h3>{tables} }
         .into_any()
 }

@@ -53,6 +53,21 @@ fn only_the_crash_that_ends_the_majority_makes_a_difference() {
 }
 
 #[test]
+fn the_effect_is_of_the_runs_moment_even_before_the_snapshot_is() {
+    let [early, late] = [false, true].map(|is_refreshed| {
+        let state = lab_numbered("18-1");
+        state.seek(ms(1_000));
+        state.crash_or_restart(server(&state, "E"));
+        state.with_run(|run| run.seek(ms(2_000)));
+        if is_refreshed {
+            state.refresh();
+        }
+        effect(&state).unwrap().sentence
+    });
+    assert_eq!(early, late);
+}
+
+#[test]
 fn a_setting_is_compared_with_the_settings_before_the_first_of_several_changes() {
     let state = lab_numbered("2-1");
     state.seek(ms(1_000));

@@ -1,0 +1,122 @@
+// What a lab says about the reader's own change. The native tests check that it is true in every lab.
+
+import assert from 'node:assert/strict';
+import { after, before, describe, test } from 'node:test';
+import { findings } from '../lib/axe.js';
+import { launch, phone, until, visit } from '../lib/browser.js';
+import { mount } from '../lib/plate.js';
+import { readOn } from '../lib/questions.js';
+import { serve } from '../lib/site.js';
+
+describe('the reader’s own change', () => {
+  let site, browser;
+  before(async () => {
+    [site, browser] = await Promise.all([serve(), launch()]);
+  });
+  after(async () => {
+    await browser?.close();
+    await site?.close();
+  });
+
+  async function open(t, path, lab, options = {}) {
+    const { page, context, record } = await visit(browser, site.at(path), options);
+    t.after(async () => {
+      await context.close();
+      assert.deepEqual([record.errors, record.breaches], [[], []]);
+    });
+    await readOn(page);
+    return mount(page, lab);
+  }
+
+  const seek = (plate, ms) =>
+    plate.root.evaluate((root, detail) => root.dispatchEvent(new CustomEvent('seek', { detail })), ms * 1_000);
+  const says = (plate, words) =>
+    until(
+      String(words),
+      () => plate.now().innerText(),
+      (text) => words.test(text),
+    );
+  const isWhole = (element) => element.scrollHeight <= element.clientHeight + 2;
+
+  for (const [where, options] of [
+    ['a laptop', {}],
+    ['a phone', phone],
+  ]) {
+    test(`is told, explained and compared on ${where}`, async (t) => {
+      const plate = await open(t, 'one-truth/logs-and-consumers/', 'a-normal-day', options);
+      await seek(plate, 2_000);
+      await plate.to('DB', 'crash');
+      await seek(plate, 6_000);
+      await says(plate, /^Because you crashed DB: 6 instead of 22 orders processed\./);
+      assert.ok(await plate.now().evaluate(isWhole));
+      assert.match(await plate.root.locator('[data-part="heard"]').textContent(), /6 instead of 22 orders processed/);
+
+      await plate.press('ask-why');
+      assert.match(await plate.root.locator('.why-note li').first().innerText(), /^You crash DB/);
+
+      await plate.press('compare-baseline');
+      const other = plate.root.getByRole('group', { name: 'Without crashing DB' });
+      assert.match(await other.locator('.compare-sum').innerText(), /^22 orders processed/);
+      assert.equal(await other.locator('.stage-svg.is-illustrated').count(), 1, 'in the lab’s own picture');
+      assert.deepEqual(await findings(plate.page, '.compare'), []);
+    });
+  }
+
+  test('is told while the lab plays, with the figure that the lab shows', async (t) => {
+    const plate = await open(t, 'one-truth/logs-and-consumers/', 'a-normal-day');
+    await seek(plate, 2_000);
+    await plate.to('A', 'crash');
+    await plate.press('play');
+    await says(plate, /^Because you crashed A: \d+ instead of/);
+    await plate.press('play');
+    const shown = await plate.root.locator('[data-figure="Orders shipped"] strong').innerText();
+    await says(plate, new RegExp(`: ${shown} instead of`));
+  });
+
+  test('can be a setting', async (t) => {
+    const plate = await open(t, 'what-breaks/slow-dead-or-lost/', 'twice');
+    await seek(plate, 400);
+    await plate.root.locator('.row [data-key="app.idempotency_keys"] [data-value="true"]').click();
+    await says(plate, /^Because of your change, her card was charged 30 instead of 60\./);
+  });
+
+  test('isn’t offered at the end of a run', async (t) => {
+    const plate = await open(t, 'agreement/electing-a-leader/', 'two-leaders');
+    await seek(plate, 600_000);
+    await plate.node('A').click();
+    assert.match(await plate.root.locator('.chosen').innerText(), /This run is over/);
+    assert.equal(await plate.button('crash').count(), 0);
+    assert.equal(await plate.root.locator('.how-to-cut:visible').count(), 0);
+    await plate.press('menu');
+    await plate.root.locator('.menu').waitFor();
+    assert.equal(await plate.root.locator('.menu [data-act]:visible').count(), 0);
+  });
+
+  test('isn’t offered in a challenge without faults, whose rules are whole on a phone', async (t) => {
+    const plate = await open(t, 'consistency/quorums/', 'miss-it-with-no-fault', phone);
+    const lines = plate.root.locator('.trial-goal, .trial-kept');
+    assert.equal(await lines.count(), 3);
+    assert.ok(await plate.root.locator('.trial').evaluate(isWhole));
+    await plate.node('A').tap();
+    assert.match(await plate.root.locator('.chosen').innerText(), /allows no faults/);
+    assert.equal(await plate.button('crash').count(), 0);
+  });
+
+  test('isn’t a cut when a finger drags the playground’s client', async (t) => {
+    const plate = await open(t, 'playground/', 'playground', phone);
+    const [x, y] = await plate.spot('[data-client]');
+    const step = x < 195 ? 25 : -25;
+    const session = await plate.page.context().newCDPSession(plate.page);
+    const touch = (type, touchPoints) => session.send('Input.dispatchTouchEvent', { type, touchPoints });
+    await touch('touchStart', [{ x, y }]);
+    for (let nth = 1; nth <= 10; nth += 1)
+      await touch('touchMove', [{ x: x + nth * step, y: y + (nth * (250 - y)) / 10 }]);
+    await touch('touchEnd', []);
+    await until(
+      'the client to move',
+      () => plate.spot('[data-client]'),
+      ([moved]) => Math.abs(moved - x) > 100,
+    );
+    assert.equal(await plate.root.locator('[data-cut]').count(), 0);
+  });
+});
