@@ -20,7 +20,7 @@ pub fn bookkeeping(protocol: &ProtocolConfig) -> &'static [&'static str] {
             "Bounded concurrency",
             "Retry budget",
             "One answer",
-            "One home",
+            "Key routing",
             "Removal limit",
         ],
         _ => &[],

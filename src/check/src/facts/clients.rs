@@ -4,6 +4,7 @@ use core::ops::Range;
 
 use model::op::OpRecord;
 use model::view::{NodeView, View};
+use model::words::{format_span_rounded, format_time};
 use model::{Op, Outcome};
 use sim::{ProcessId, Span, Time};
 
@@ -44,7 +45,7 @@ impl Facts {
         let (waited, description) = match &client.pending_op {
             Some((op, since)) => {
                 let waited = self.at().since(*since);
-                (waited, format!("{name} has waited for an answer to {op} for {waited}"))
+                (waited, format!("{name} has waited {} for an answer to {op}", format_span_rounded(waited)))
             }
             None => (Span::ZERO, format!("{name} isn't waiting")),
         };
@@ -66,8 +67,12 @@ impl Facts {
             None => {
                 let description = match reads.next().map(|op| (op.invoked_at, op.completion.is_some())) {
                     None => format!("{name} has not read {read_key} yet"),
-                    Some((at, false)) => format!("{name}'s read of {read_key} at {at} has had no answer yet"),
-                    Some((at, true)) => format!("{name}'s read of {read_key} at {at} failed or timed out"),
+                    Some((at, false)) => {
+                        format!("{name}'s read of {read_key} at {} has had no answer yet", format_time(at))
+                    }
+                    Some((at, true)) => {
+                        format!("{name}'s read of {read_key} at {} failed or timed out", format_time(at))
+                    }
                 };
                 Finding::new(false, description)
             }

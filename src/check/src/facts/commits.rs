@@ -1,5 +1,6 @@
 //! Predicates about the times at which commit indexes advanced.
 
+use model::words::{format_span_rounded, format_time};
 use sim::{Span, Time};
 
 use super::{Facts, is_percent_in_range, sorted};
@@ -14,7 +15,7 @@ impl Facts {
         let is_in_range = is_percent_in_range(percent, min, max);
         Finding::new(
             is_in_range,
-            format!("a commit in {with_commit} of {total} intervals of {interval}: {percent} percent"),
+            format!("writes were committed in {with_commit} of {total} intervals of {interval}: {percent} percent"),
         )
     }
 
@@ -53,7 +54,11 @@ impl Facts {
         let gap = if longest >= duration { longest } else { current_gap };
         Finding::at_least(
             Unit::Micros.meter(gap.0, duration.0),
-            format!("nothing was committed for {longest}, starting at {longest_start}"),
+            format!(
+                "nothing was committed for {}, starting at {}",
+                format_span_rounded(longest),
+                format_time(longest_start)
+            ),
         )
     }
 }

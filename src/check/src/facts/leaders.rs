@@ -1,6 +1,7 @@
 //! Predicates about roles, leaders and elections.
 
 use model::view::{NodeView, Role, RoleSpan, Status};
+use model::words::{format_span_rounded, format_time};
 use sim::{Span, Time};
 
 use super::{Facts, sorted};
@@ -31,7 +32,14 @@ impl Facts {
         let (length, description) = match longest {
             Some((from, to)) => {
                 let length = to.since(from);
-                (length, format!("{condition_text} for up to {length}, starting at {from}"))
+                (
+                    length,
+                    format!(
+                        "{condition_text} for up to {}, starting at {}",
+                        format_span_rounded(length),
+                        format_time(from)
+                    ),
+                )
             }
             None => (Span::ZERO, format!("never {condition_text}")),
         };

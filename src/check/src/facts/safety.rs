@@ -1,6 +1,7 @@
 //! Predicates about the protocol's invariants and the consistency of the clients' history.
 
 use model::view::Violation;
+use model::words::{current_invariant_name, format_time};
 
 use super::Facts;
 use crate::finding::Finding;
@@ -11,7 +12,7 @@ impl Facts {
         let mut violations = self.view.invariants.iter().filter_map(|invariant| {
             let Violation { at, description, .. } =
                 invariant.violation.as_ref().filter(|violation| violation.at <= self.at())?;
-            Some(format!("{} broke at {at}: {description}", invariant.name))
+            Some(format!("“{}” was broken at {}: {description}", invariant.name, format_time(*at)))
         });
         let first_violation = violations.next();
         Finding::new(
@@ -21,12 +22,13 @@ impl Facts {
     }
 
     pub(super) fn check_invariant_violated(&self, name: &str) -> Finding {
+        let name = current_invariant_name(name);
         let Some(invariant) = self.view.invariants.iter().find(|invariant| invariant.name == name) else {
             return Finding::unknown(format!("there is no promise {name}"));
         };
         match invariant.violation.as_ref().filter(|violation| violation.at <= self.at()) {
             Some(Violation { at, description, .. }) => {
-                Finding::new(true, format!("{name} broke at {at}: {description}"))
+                Finding::new(true, format!("“{name}” was broken at {}: {description}", format_time(*at)))
             }
             None => Finding::new(false, format!("the promise “{name}” still holds")),
         }
@@ -51,6 +53,12 @@ impl Facts {
                 Finding::unknown(format!("unknown whether it is {phrase}: {reason}"))
             }
         }
+    }
+
+    /// Explains why the clients' history doesn't satisfy a model, as a clause.
+    pub(crate) fn history_failure(&self, level: Level) -> Option<&str> {
+        let Verdict::Fails(witness) = self.verdict(level)? else { return None };
+        Some(witness.sentence.trim_end_matches('.'))
     }
 
     fn verdict(&self, level: Level) -> Option<&Verdict> {

@@ -50,7 +50,10 @@ impl Promise {
         let half_succeed =
             Gauge { since: None, duration: SpanText(Span::from_secs(2)), at_least: Some(50), at_most: None };
         Self {
-            text: format!("Most requests succeed within {} of the last fault", format_span(DEFAULT_RECOVERY)),
+            text: format!(
+                "Within {} of the last fault, at least half of the requests are answered in time",
+                format_span(DEFAULT_RECOVERY)
+            ),
             that: Some(Predicate::Goodput(half_succeed)),
             within: Some(DEFAULT_RECOVERY),
             ..Self::default()

@@ -34,9 +34,9 @@ const CASES: [Case; 7] = [
     (|rules| rules.ack_before_commit = true, "No acknowledged order is lost", 4),
     (|rules| rules.volatile_dedup_keys = true, "At most once", 4),
     (|rules| rules.new_dedup_key_per_try = true, "At most once", 4),
-    (|rules| rules.report_timeout_as_failure = true, "Failed is not done", 4),
+    (|rules| rules.report_timeout_as_failure = true, "No effect after failure", 4),
     (|rules| rules.accept_mismatched_results = true, "No acknowledged order is lost", 1),
-    (|rules| rules.requests_share_state = true, "No order from nowhere", 4),
+    (|rules| rules.requests_share_state = true, "No phantom order", 4),
     (|rules| rules.no_pool_limit = true, "Pool limit", 1),
 ];
 
@@ -65,7 +65,7 @@ fn each_broken_rule_breaks_its_promise() {
 fn retries_without_idempotency_keys_break_only_at_most_once() {
     let scenario = shop(AppConfig { use_idempotency_keys: false, ..AppConfig::default() });
     assert!(find_failure(&scenario, &options(Some("At most once"))).is_some());
-    for promise in ["No acknowledged order is lost", "Failed is not done"] {
+    for promise in ["No acknowledged order is lost", "No effect after failure"] {
         assert_eq!(find_failure(&scenario, &options(Some(promise))).map(|failure| failure.broken), None);
     }
 }

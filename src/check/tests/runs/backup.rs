@@ -109,8 +109,14 @@ fn each_broken_rule_breaks_its_promise() {
     let intact = BrokenBackupRules::default;
     for (promise, config) in [
         ("Durability", broken(AckPolicy::AllInSync, BrokenBackupRules { ack_before_replication: true, ..intact() })),
-        ("Copies", broken(AckPolicy::AllInSync, BrokenBackupRules { ack_before_replication: true, ..intact() })),
-        ("Copies", broken(AckPolicy::OneBackup, BrokenBackupRules { ack_before_replication: true, ..intact() })),
+        (
+            "Replication before ack",
+            broken(AckPolicy::AllInSync, BrokenBackupRules { ack_before_replication: true, ..intact() }),
+        ),
+        (
+            "Replication before ack",
+            broken(AckPolicy::OneBackup, BrokenBackupRules { ack_before_replication: true, ..intact() }),
+        ),
         ("Durability", broken(AckPolicy::OneBackup, BrokenBackupRules { promote_stalest_server: true, ..intact() })),
         ("One primary", broken(AckPolicy::AllInSync, BrokenBackupRules { reuse_epoch_on_failover: true, ..intact() })),
         ("Log agreement", broken(AckPolicy::AllInSync, BrokenBackupRules { keep_diverged_tail: true, ..intact() })),

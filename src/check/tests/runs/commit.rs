@@ -36,7 +36,7 @@ fn each_broken_rule_and_heuristic_decision_is_found_and_shrunk() {
     for (index, configure) in cases.into_iter().enumerate() {
         let failure = hunt_with("CNS", configure, 200).unwrap_or_else(|| panic!("case {index} breaks nothing"));
         assert!(
-            ["One outcome", "Unanimity", "Commits last"].contains(&&*failure.shrunk_broken.promise),
+            ["One outcome", "Unanimity", "Durable commits"].contains(&&*failure.shrunk_broken.promise),
             "case {index}"
         );
         assert!(

@@ -54,13 +54,13 @@ type Case = (fn(&mut CoordinationConfig), &'static str);
 const CASES: [Case; 9] = [
     (|config| config.broken_rules.expire_by_client_clock = true, "One holder"),
     (|config| config.broken_rules.expire_by_client_clock = true, "Same order"),
-    (|config| config.broken_rules.lose_watches_on_reconnect = true, "Notice first"),
+    (|config| config.broken_rules.lose_watches_on_reconnect = true, "Watch event first"),
     (|config| config.broken_rules.lose_watches_on_reconnect = true, PROGRESS_AFTER_FAULTS),
-    (|config| config.broken_rules.fence_writes_only = true, "Book and till"),
-    (|config| config.broken_rules.reorder_watch_events = true, "Notice first"),
-    (|config| config.broken_rules.reorder_watch_events = true, "Never back"),
-    (|config| config.broken_rules.skip_last_seen_check = true, "Never back"),
-    (|config| config.fencing_enabled = false, "Book and till"),
+    (|config| config.broken_rules.fence_writes_only = true, "No lost payout"),
+    (|config| config.broken_rules.reorder_watch_events = true, "Watch event first"),
+    (|config| config.broken_rules.reorder_watch_events = true, "Monotonic reads"),
+    (|config| config.broken_rules.skip_last_seen_check = true, "Monotonic reads"),
+    (|config| config.fencing_enabled = false, "No lost payout"),
 ];
 
 #[test]
@@ -89,7 +89,7 @@ fn after_disk_loss_payouts_are_counted_and_a_wrong_book_is_reported() {
         let paid = figure(&run, "Paid out");
         assert_eq!(paid, 10 * count_events(&run, "Book accepts"), "seed {seed}");
         let is_wrong = paid != figure(&run, "Taken off the book");
-        assert!(!is_wrong || is_broken(&run, "Book and till"), "seed {seed}");
+        assert!(!is_wrong || is_broken(&run, "No lost payout"), "seed {seed}");
         wrong_books += u32::from(is_wrong);
     }
     assert!(wrong_books > 0);
@@ -98,7 +98,7 @@ fn after_disk_loss_payouts_are_counted_and_a_wrong_book_is_reported() {
 #[test]
 fn shrinking_preserves_the_role_of_each_node() {
     let mix = FaultMix::from_kinds([FaultKind::Crash, FaultKind::Wipe]);
-    let checker = RunChecker { only_promise: Some("Book and till".to_owned()), ..RunChecker::default() };
+    let checker = RunChecker { only_promise: Some("No lost payout".to_owned()), ..RunChecker::default() };
     let options =
         HuntOptions { mix, checker, seeds: 0..50, until: END, shrink_runs_max: 300, ..HuntOptions::default() };
     let failure = crate::common::find_failure(&scenario(|_| ()), &options).expect("a wiped book is wrong");

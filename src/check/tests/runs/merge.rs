@@ -42,12 +42,12 @@ type Case = (fn(&mut MergeConfig), &'static str);
 
 const CASES: [Case; 7] = [
     (|config| config.broken_rules.non_idempotent_increments = true, "Exact count"),
-    (|config| config.list_merge_strategy = ListMerge::UnionWithoutTombstones, "Nothing returns"),
+    (|config| config.list_merge_strategy = ListMerge::UnionWithoutTombstones, "No resurrection"),
     (|config| config.list_merge_strategy = ListMerge::UnionWithoutTombstones, "Convergence"),
     (|config| config.list_merge_strategy = ListMerge::LastWriterWins, "Nothing is lost"),
-    (|config| config.broken_rules.spend_peer_shares = true, "Own places"),
-    (|config| config.broken_rules.spend_peer_shares = true, "Room for all"),
-    (|config| config.capacity_check = CapacityCheck::MergedAdmittedCount, "Room for all"),
+    (|config| config.broken_rules.spend_peer_shares = true, "Escrow share"),
+    (|config| config.broken_rules.spend_peer_shares = true, "Capacity limit"),
+    (|config| config.capacity_check = CapacityCheck::MergedAdmittedCount, "Capacity limit"),
 ];
 
 #[test]
@@ -88,9 +88,9 @@ fn after_disk_loss_replicas_converge_and_an_overfull_room_is_reported() {
         let view = run.view();
         let is_healed = view.nodes.iter().all(|node| node.status == Status::Up) && view.cuts.is_empty();
         assert!(!is_healed || view.nodes.iter().all(|node| node.kv_entries == view.nodes[0].kv_entries), "seed {seed}");
-        assert_eq!(figure(&run, "Inside") > 20, is_broken(&run, "Room for all"), "seed {seed}");
+        assert_eq!(figure(&run, "Inside") > 20, is_broken(&run, "Capacity limit"), "seed {seed}");
         assert!(figure(&run, "Inside") + figure(&run, "Turned away") <= 150, "seed {seed}: a visitor is counted twice");
-        overfull_count += u32::from(is_broken(&run, "Room for all"));
+        overfull_count += u32::from(is_broken(&run, "Capacity limit"));
     }
     assert!(overfull_count > 0);
 }

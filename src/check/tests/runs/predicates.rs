@@ -90,14 +90,14 @@ fn durations_are_measured_only_up_to_the_cursor() {
         5_000,
         &two_leaders_for(1_500),
         true,
-        "2 or more leaders at once for up to 1500 ms, starting at 1500 ms",
+        "2 or more leaders at once for up to 1.5 s, starting at 1500 ms",
     );
     assert_finding(
         run,
         5_000,
         &two_leaders_for(1_501),
         false,
-        "2 or more leaders at once for up to 1500 ms, starting at 1500 ms",
+        "2 or more leaders at once for up to 1.5 s, starting at 1500 ms",
     );
     let no_leader_for = |duration| Predicate::NoLeaderFor(span(duration));
     assert_finding(run, 150, &no_leader_for(150), true, "without a leader for up to 150 ms, starting at 0 ms");
@@ -259,13 +259,13 @@ fn availability_is_the_share_of_time_with_a_commit() {
         at_least,
         at_most,
     };
-    let half = "a commit in 2 of 4 intervals of 100 ms: 50 percent";
+    let half = "writes were committed in 2 of 4 intervals of 100 ms: 50 percent";
     assert_finding(run, 1_400, &available(Some(50), None), true, half);
     assert_finding(run, 1_400, &available(Some(51), None), false, half);
     assert_finding(run, 1_400, &available(None, Some(49)), false, half);
     assert_finding(run, 1_400, &available(None, Some(50)), true, half);
     let no_commit_for = |duration| Predicate::NoCommitFor(span(duration));
-    assert_finding(run, 1_400, &no_commit_for(1_001), false, "nothing was committed for 1000 ms, starting at 0 ms");
+    assert_finding(run, 1_400, &no_commit_for(1_001), false, "nothing was committed for 1 s, starting at 0 ms");
     assert_finding(run, 5_000, &no_commit_for(2_850), true, "nothing was committed for 2850 ms, starting at 1150 ms");
     assert_finding(run, 5_000, &no_commit_for(2_851), false, "nothing was committed for 2850 ms, starting at 1150 ms");
 }
@@ -287,8 +287,8 @@ fn only_answers_count_as_acknowledged() {
     assert_finding(run, 1_900, &with_two_leaders, true, "1 operation with 2 or more leaders");
     let waits = Predicate::ClientWaiting { client: "c1".into(), duration: span(700) };
     assert_finding(run, 1_900, &waits, false, "c1 isn't waiting");
-    assert_finding(run, 2_699, &waits, false, "c1 has waited for an answer to x = 4 for 699 ms");
-    assert_finding(run, 2_700, &waits, true, "c1 has waited for an answer to x = 4 for 700 ms");
+    assert_finding(run, 2_699, &waits, false, "c1 has waited 699 ms for an answer to x = 4");
+    assert_finding(run, 2_700, &waits, true, "c1 has waited 700 ms for an answer to x = 4");
 }
 
 #[test]
@@ -296,7 +296,7 @@ fn a_broken_promise_counts_from_when_it_broke() {
     let run = &mut FakeRun::default();
     run.violated_at = Some(ms(2_000));
     assert_finding(run, 1_999, &Predicate::PromisesHold(true), true, "every promise holds");
-    let description = "Election safety broke at 2000 ms: A and C both lead term 2";
+    let description = "“Election safety” was broken at 2000 ms: A and C both lead term 2";
     assert_finding(run, 2_000, &Predicate::PromisesHold(true), false, description);
     assert_finding(run, 2_000, &Predicate::PromisesHold(false), true, description);
     let breaks = |name: &str| Predicate::InvariantViolated(name.into());

@@ -118,8 +118,8 @@ fn after_disk_loss_figures_match_the_rows_and_data_loss_is_reported() {
         let rows = &run.view().nodes[5].kv_entries;
         let balance: i64 = rows[..2].iter().map(|row| row.value.as_ref().unwrap().parse::<i64>().unwrap()).sum();
         assert_eq!(figure(&run, "Money"), balance + 3 * count_events(&run, "sends the parcel"), "seed {seed}");
-        let was_wiped = count_events(&run, "empties DB's disk") > 0 && run.view().nodes[5].status.is_up_or_paused();
-        let may_have_lost = count_events(&run, "empties DB's disk") + count_events(&run, "DB's fsync lie") > 0;
+        let was_wiped = count_events(&run, "wipes DB's disk") > 0 && run.view().nodes[5].status.is_up_or_paused();
+        let may_have_lost = count_events(&run, "wipes DB's disk") + count_events(&run, "DB's fsync lie") > 0;
         let is_reported = is_broken(&run, "Durability");
         assert!(if is_reported { may_have_lost } else { !was_wiped }, "seed {seed}");
         loss_count += u32::from(is_reported);

@@ -96,7 +96,7 @@ fn each_broken_rule_is_found() {
         ("One history", broken(always_available(), BrokenRegionsRules { ack_before_majority: true, ..rules() })),
         ("Read your writes", broken(token(), BrokenRegionsRules { ignore_session_token: true, ..rules() })),
         (
-            "Refused means not done",
+            "No effect after refusal",
             broken(always_available(), BrokenRegionsRules { refuse_on_forward_timeout: true, ..rules() }),
         ),
     ] {

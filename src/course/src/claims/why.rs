@@ -1,7 +1,7 @@
 //! Checks a lab's `why` and `because` keys: the named event must happen, and must have the named causes.
 
 use labs::LessonSentence;
-use model::view::{CauseStep, EventKind};
+use model::view::{CauseStep, EventKind, EventView};
 use model::words::has_words;
 use registry::{Run, Scenario};
 use sim::{EventId, Span, Time};
@@ -44,11 +44,11 @@ fn check_sentence(run: &mut Run, sentence: &LessonSentence, until: Time) -> Resu
     let Some(event) = sentence.find_event(run, until) else {
         return Err(mismatch(format!("nothing that happens by {until} has those words")));
     };
-    let causes = describe_causes(run, event.id);
+    let causes = short_causes(run, event.id);
     if causes.is_empty() {
         return Err(mismatch(format!("\"{}\" is scripted, so there is nothing to explain", event.text)));
     }
-    check_because(&event.text, &causes, &sentence.because)
+    check_because(run, &event.text, &causes, &sentence.because)
 }
 
 fn check_solution(solved: &Scenario, why: &SolutionWhy) -> Result<(), Mismatch> {
@@ -59,23 +59,26 @@ fn check_solution(solved: &Scenario, why: &SolutionWhy) -> Result<(), Mismatch> 
         run.headline().filter(|headline| headline.has_causal_chain && has_words(&headline.text, &why.headline))
     });
     let headline = headline.ok_or_else(|| mismatch("no sentence that offers Why? has those words".to_owned()))?;
-    let causes = describe_causes(&run, headline.event);
+    let causes = short_causes(&run, headline.event);
     if causes.is_empty() {
         return Err(mismatch(format!("\"{}\" has no cause in the run", headline.text)));
     }
-    check_because(&headline.text, &causes, &why.because)
+    check_because(&run, &headline.text, &causes, &why.because)
 }
 
-fn describe_causes(run: &Run, event: EventId) -> Vec<String> {
+fn short_causes(run: &Run, event: EventId) -> Vec<EventView> {
     let steps = run.short_cause_chain(event);
     // The chain starts with the event itself, unless it consists of measurements.
     let is_measured = steps.iter().any(CauseStep::is_measurement);
-    steps.into_iter().skip(usize::from(!is_measured)).map(|step| step.event.text).collect()
+    steps.into_iter().skip(usize::from(!is_measured)).map(|step| step.event).collect()
 }
 
-fn check_because(event: &str, causes: &[String], because: &[String]) -> Result<(), Mismatch> {
+fn check_because(run: &Run, event: &str, causes: &[EventView], because: &[String]) -> Result<(), Mismatch> {
+    // The short answer abridges faults and violations, but a quote may come from their full sentences.
+    let full = causes.iter().filter_map(|cause| run.event(cause.id));
+    let abridged: Vec<_> = full.filter(|event| matches!(event.kind, EventKind::Fault | EventKind::Violation)).collect();
     for phrase in because {
-        if !causes.iter().any(|cause| has_words(cause, phrase)) {
+        if !causes.iter().chain(&abridged).any(|cause| has_words(&cause.text, phrase)) {
             let found = format!(
                 "no cause of \"{event}\" has those words. Delete `because`, or copy a few words from one of its causes:{}",
                 indented_lines(causes)
@@ -91,15 +94,15 @@ fn suggest_events(run: &Run, at: Time, until: Time) -> String {
     let mut events = run.notable_events(Time::ZERO, until);
     events.retain(|event| event.kind != EventKind::ActionRefused);
     events.sort_by_key(|event| event.at.0.abs_diff(at.0));
-    let with_causes = events.into_iter().filter(|event| !describe_causes(run, event.id).is_empty());
-    let texts: Vec<String> = with_causes.take(SUGGESTIONS_MAX).map(|event| event.text).collect();
-    if texts.is_empty() {
+    let with_causes = events.into_iter().filter(|event| !short_causes(run, event.id).is_empty());
+    let nearest: Vec<EventView> = with_causes.take(SUGGESTIONS_MAX).collect();
+    if nearest.is_empty() {
         String::new()
     } else {
-        format!(", or copy a few words from one of these:{}", indented_lines(&texts))
+        format!(", or copy a few words from one of these:{}", indented_lines(&nearest))
     }
 }
 
-fn indented_lines(texts: &[String]) -> String {
-    texts.iter().map(|text| format!("\n    {text}")).collect()
+fn indented_lines(events: &[EventView]) -> String {
+    events.iter().flat_map(|event| ["\n    ", &event.text]).collect()
 }

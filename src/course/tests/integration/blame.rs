@@ -53,7 +53,7 @@ fn a_waiting_client_is_explained_by_the_server_that_it_waits_for() {
 fn timeouts_are_blamed_on_what_the_caller_depends_on() {
     let headline_after = |fault| headline("one-box", &[(3_000, fault)], 4_500);
     assert_eq!(headline_after(Action::Crash(A.into())), "A is down, so requests from c1 time out.");
-    assert_eq!(headline_after(Action::Isolate(A.into())), "c1 can't reach A, so requests from c1 time out.");
+    assert_eq!(headline_after(Action::Isolate(A.into())), "c1 can't reach A, so its requests time out.");
     let both = [(1_050, Action::Crash(A.into())), (1_300, Action::Crash(C.into()))];
     assert_eq!(headline("layers", &both, 2_500), "F is down, so requests from c1 time out.");
 }

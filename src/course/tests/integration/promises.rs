@@ -201,7 +201,11 @@ fn a_counterexample_leaves_out_the_readers_faults_unless_it_needs_them() {
 fn a_counterexample_uses_the_terms_of_its_labs_story() {
     let card = attack_after_fault("9/the-card", Action::Pause, "B");
     assert_eq!(card.actions, ["At 500 ms, ask Tab1 to place an order", "At 750 ms, ask Tab2 to place an order"]);
-    assert!(card.description.starts_with("“€ of goods sent” is 60, above the limit of 30"), "{}", card.description);
+    assert!(
+        card.description.starts_with("€ of goods sent: 60, but the promise allows at most 30"),
+        "{}",
+        card.description
+    );
     let twice = attack_after_fault("2/twice", Action::Crash, "D");
     assert!(twice.description.contains("card + 30"), "{}", twice.description);
 }
@@ -270,7 +274,7 @@ fn recovery_is_checked_with_the_readers_actions() {
     let resume = ("5s", "resume = 'D'");
     let lower_rate = ("1ms", "write = { client = 'c1', key = 'rate', value = '5' }");
     let storm = find_counterexample(&busy_database(&[pause, resume])).expect("retries keep the database overloaded");
-    assert_eq!(storm.promise, "Most requests succeed within 10 s of the last fault");
+    assert_eq!(storm.promise, "Within 10 s of the last fault, at least half of the requests are answered in time");
     assert_eq!(storm.actions.len(), 2, "shrinking keeps the resume");
     assert_eq!(find_counterexample(&busy_database(&[lower_rate, pause, resume])), None);
 

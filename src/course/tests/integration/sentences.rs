@@ -3,6 +3,7 @@
 
 use std::collections::BTreeMap;
 
+use attacks::{AttackedLab, DeclaredPromise};
 use check::hunt::{FaultKind, FaultMix, HuntOptions, with_random_faults};
 use course::{Block, LabBlock, Page};
 use model::dials;
@@ -11,7 +12,7 @@ use model::view::{Role, Status, View};
 use registry::{Run, Scenario};
 use sim::{Initiator, Span, Time};
 
-use crate::common::COURSE;
+use crate::common::{COURSE, HOME, manifest, read};
 
 /// The number of random fault schedules per lab.
 const SEED_COUNT: u64 = 3;
@@ -268,4 +269,26 @@ fn the_checks_catch_known_mistakes() {
         [find_false_phrase("A is down, so B waits.", &view), find_false_phrase("Nobody leads.", &view)],
         [Some(" is down"), None]
     );
+}
+
+#[test]
+fn a_lab_may_call_an_invariant_by_an_earlier_name() {
+    let lab = "id = 'a'
+        title = 'A'
+        point = 'P.'
+        caption = 'C.'
+        protocol = 'merge'
+        nodes = ['A', 'B', 'C']
+        clients = 1
+        seed = 1
+        until = '2s'
+        poster = '1s'
+        promise = { text = 'Removed items stay removed', invariants = ['Nothing returns'] }
+        claim = [{ at = '1s', that = { not = { breaks = 'Nothing returns' } } }]";
+    let lesson = format!("+++\ntitle = \"One\"\n+++\n\n```lab\n{lab}\n```\n");
+    let course = read(&[("course.toml", &manifest("p", &["one"])), ("home.md", HOME), ("p/one.md", &lesson)]).unwrap();
+    let block = course.lessons().next().unwrap().page.labs().next().unwrap();
+    let declared_promise = DeclaredPromise::decode(&block.lesson_text.attack);
+    let target = AttackedLab { scenario: block.lab.scenario.clone(), declared_promise };
+    assert_eq!(target.promise().invariants, ["No resurrection"]);
 }

@@ -145,7 +145,7 @@ fn a_double_count_is_traced_to_the_lost_confirmation_and_not_to_another_cut() {
     let mut scenario = scenario_of("the-count");
     add_reader_action(&mut scenario, Time(300_000), Action::Isolate(ProcessId(1).into()));
     let causes = causes_of_headline(&scenario, "A counts 9");
-    assert!(causes.contains("drops confirmation from A to C") && !causes.contains("You cut"), "{causes}");
+    assert!(causes.contains("drops the confirmation from A to C") && !causes.contains("You cut"), "{causes}");
 }
 
 #[test]
@@ -176,7 +176,7 @@ fn an_order_declined_after_an_abort_names_the_retry() {
     dials::set(&mut scenario, "programs.isolation", "repeatable_read").expect("the lab has that setting");
     let causes = causes_of_headline(&scenario, "B declines");
     assert!(
-        ["B reads card: 0", "B retries", "DB aborts B", "A commits"].iter().all(|cause| causes.contains(cause)),
+        ["B reads card and gets 0", "B retries", "DB aborts B", "A commits"].iter().all(|cause| causes.contains(cause)),
         "{causes}"
     );
 }

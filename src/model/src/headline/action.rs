@@ -20,6 +20,9 @@ pub(super) fn narrate<P: Narrate>(ctx: &NarrationContext<'_, P>, event: &Event<P
         let text = format!("You ask {} to {request}.", ctx.name(event.process?));
         return (by == Initiator::Reader).then(|| Narration::new(Importance::ExternalAction, text));
     }
+    if by == Initiator::Lesson && event.process.is_some_and(|id| !ctx.protocol.is_drawn(id)) {
+        return None;
+    }
     if let Some(text) = P::narrate_fault(ctx, event) {
         return Some(Narration::new(Importance::ExternalAction, text));
     }
@@ -120,7 +123,7 @@ fn clause<P: Narrate>(ctx: &NarrationContext<'_, P>, group: &[&Event<P>]) -> Opt
         Kind::Restarted { .. } => clause("restart #", "restarts", "restart"),
         Kind::Paused { .. } => clause("pause #", "is paused", "are paused"),
         Kind::Resumed { .. } => clause("resume #", "resumes", "resume"),
-        Kind::Wiped { .. } => clause("empty the disk of #", "loses its data", "lose their data"),
+        Kind::Wiped { .. } => clause("wipe the disk of #", "loses its data", "lose their data"),
         Kind::Slowed { ms_per_input: 0, .. } => {
             clause("let # run at full speed", "runs at full speed", "run at full speed")
         }
@@ -134,8 +137,8 @@ fn clause<P: Narrate>(ctx: &NarrationContext<'_, P>, group: &[&Event<P>]) -> Opt
             let timer = P::timer_name(*timer);
             clause(
                 &format!("let the {timer} timer of # run out"),
-                &format!("runs out of patience early, by its {timer} timer"),
-                &format!("run out of patience early, by their {timer} timers"),
+                &format!("has its {timer} timer run out early"),
+                &format!("have their {timer} timers run out early"),
             )
         }
         Kind::Cut { sides, links, .. } if group.len() == 1 => cut(ctx.names, ctx.protocol.server_count(), sides, links),
@@ -150,8 +153,8 @@ fn clause<P: Narrate>(ctx: &NarrationContext<'_, P>, group: &[&Event<P>]) -> Opt
             let active = format!("change {links}");
             Some(Clause { active, subject: links, predicate: describe_quality(change.as_ref(), one) })
         }
-        Kind::Delayed { sent, .. } => message(ctx, *sent, "hold up", "is held up"),
-        Kind::Duplicated { sent, .. } => message(ctx, *sent, "double", "is doubled"),
+        Kind::Delayed { sent, .. } => message(ctx, *sent, "delay", "is delayed"),
+        Kind::Duplicated { sent, .. } => message(ctx, *sent, "duplicate", "is duplicated"),
         Kind::Dropped { sent, reason: DropReason::Injected(_), .. } => message(ctx, *sent, "drop", "is lost"),
         Kind::Sent { .. } | Kind::Delivered { .. } | Kind::Dropped { .. } | Kind::Queued { .. } => None,
         Kind::TimerFired { .. } | Kind::Noted(_) | Kind::Invoked { .. } | Kind::Completed { .. } => None,
@@ -202,7 +205,7 @@ fn cut(names: &Names, server_count: u8, sides: &[Vec<ProcessId>], links: &[(Proc
         [other] => format!("off from {}", names.join_with_and(other)),
         _ => {
             let (active, subject) = ("cut the network in pieces".to_owned(), "the network".to_owned());
-            return Some(Clause { active, subject, predicate: "is cut in pieces".to_owned() });
+            return Some(Clause { active, subject, predicate: "is cut into pieces".to_owned() });
         }
     };
     let are = if smallest.len() == 1 { "is" } else { "are" };
@@ -235,15 +238,15 @@ fn healed<P: Narrate>(ctx: &NarrationContext<'_, P>, group: &[&Event<P>], links:
 fn describe_quality(change: Option<&LinkOverride>, one: bool) -> String {
     let Some(change) = change else { return if one { "works as before" } else { "work as before" }.to_owned() };
     let s = if one { "s" } else { "" };
-    let share = |verb: &str, rest: &str, share: Share| format!("{verb}{s}{rest} {}", words::share(share));
+    let share = |verb: &str, share: Share| format!("{verb}{s} {} of the messages", words::share(share));
     let latency = change.latency.map(|latency| match latency {
         Latency::Fixed(span) => format!("take{s} {}", format_span(span)),
         Latency::Uniform(_, most) | Latency::LongTail { most, .. } => format!("take{s} up to {}", format_span(most)),
     });
     let mut ways: Vec<String> = latency.into_iter().collect();
-    ways.extend(change.loss.map(|lost| share("lose", "", lost)));
-    ways.extend(change.duplication.map(|doubled| share("double", "", doubled)));
-    ways.extend(change.reordering.map(|late| share("hold", " back", late)));
+    ways.extend(change.loss.map(|lost| share("lose", lost)));
+    ways.extend(change.duplication.map(|copied| share("duplicate", copied)));
+    ways.extend(change.reordering.map(|late| share("reorder", late)));
     format!("now {}", join_with_and(&ways))
 }
 

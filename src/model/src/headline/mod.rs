@@ -14,10 +14,10 @@ mod short;
 mod stuck;
 
 use serde::Serialize;
-use sim::{Event, EventId, EventKind, NoteOf, Span, Time, ViolationOf, World};
+use sim::{Event, EventId, EventKind, NoteOf, ProcessId, Span, Time, ViolationOf, World};
 
 use crate::op::{OpRecord, Outcome};
-use crate::words::task;
+use crate::words::{format_span_rounded, task};
 
 pub(crate) use causes::key_causes_of_timeout;
 pub use causes::{Causes, ExplainCauses, KEY_CAUSES_MAX, KeyCauses};
@@ -124,6 +124,11 @@ pub trait Narrate: ExplainCauses {
     /// Describes a violation in plain words.
     fn narrate_violation(ctx: &NarrationContext<'_, Self>, at: Time, violation: &ViolationOf<Self>) -> String;
 
+    /// Returns whether the picture has a process. The lesson's faults get no headline if it doesn't.
+    fn is_drawn(&self, _id: ProcessId) -> bool {
+        true
+    }
+
     /// Narrates a fault or a repair, if there is more to say than that it happened.
     fn narrate_fault(_ctx: &NarrationContext<'_, Self>, _event: &Event<Self>) -> Option<String> {
         None
@@ -180,7 +185,7 @@ pub fn first_fitting_text<const N: usize>(wordings: [String; N]) -> String {
 pub fn format_span(span: Span) -> String {
     let (ms, tenths) = (span.0 / 1_000, (span.0 + 50_000) / 100_000);
     match (ms, tenths % 10) {
-        (0, _) => span.to_string(),
+        (0, _) => format_span_rounded(span),
         (..1_000, _) => format!("{ms} ms"),
         (_, 0) => format!("{} s", tenths / 10),
         (_, tenth) => format!("{}.{tenth} s", tenths / 10),

@@ -3,9 +3,10 @@
 use sim::{DropReason, Event, EventId, EventKind as Kind, Initiator};
 
 use super::Simulation;
-use crate::headline::{Causes, Narrate, key_causes_of_read, key_causes_of_timeout};
+use crate::headline::{Causes, Narrate, key_causes_of_read, key_causes_of_timeout, short};
 use crate::protocol_view::kind;
 use crate::view::{CauseLink, CauseStep, EventKind, EventView};
+use crate::words::describe_briefly;
 
 /// The maximum length of a chain of causes.
 pub const CAUSE_CHAIN_MAX: usize = 32;
@@ -22,6 +23,18 @@ impl<P: Narrate> Simulation<P> {
             .into_iter()
             .map(|(event, because)| CauseStep { event: self.event_view(event), link_to_cause: because })
             .collect()
+    }
+
+    /// Returns the few steps of [`Self::chain`] that explain the most.
+    pub(super) fn short_chain(&self, id: EventId) -> Vec<CauseStep> {
+        let mut steps = short(self.chain(id));
+        for step in &mut steps {
+            let event = self.timeline.trace().get(step.event.id);
+            if let Some(text) = event.and_then(|event| describe_briefly(&self.names, event)) {
+                step.event.text = text;
+            }
+        }
+        steps
     }
 
     /// Returns an event's [measured causes](crate::headline::ExplainCauses::measured_causes), if any, effect first.

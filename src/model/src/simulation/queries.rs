@@ -93,7 +93,7 @@ impl<P: Narrate> RunQueries for Simulation<P> {
     }
 
     fn short_cause_chain(&self, id: EventId) -> Vec<CauseStep> {
-        self.measured_chain(id).unwrap_or_else(|| headline::short(self.chain(id)))
+        self.measured_chain(id).unwrap_or_else(|| self.short_chain(id))
     }
 
     fn critical_path(&self, id: EventId, since: Time) -> Vec<Hop> {

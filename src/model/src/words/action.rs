@@ -2,7 +2,7 @@
 
 use sim::{Action, ActionError, ClockChange, LinkOverride, MessageSelector, ProcessId, Target};
 
-use super::format::{count_with_noun, distance, drift, join_with_and, latency, share, work};
+use super::format::{count_with_noun, distance, drift, format_setting, join_with_and, latency, share, work};
 use super::names::{Names, target_name};
 use super::op::describe_op;
 use crate::op::Op;
@@ -26,30 +26,30 @@ pub fn describe_action(names: &Names, action: &Action<Op>) -> String {
             )
         }
         Action::Restart(target) => format!("restart {}", name(target)),
-        Action::Wipe(target) => format!("empty {}'s disk", name(target)),
+        Action::Wipe(target) => format!("wipe {}'s disk", name(target)),
         Action::SetFsync { target, is_lying: true } => format!("make {}'s fsync lie", name(target)),
         Action::SetFsync { target, is_lying: false } => format!("make {}'s fsync work again", name(target)),
         Action::Pause(target) => format!("pause {}", name(target)),
         Action::Resume(target) => format!("resume {}", name(target)),
-        Action::Slow { target, ms_per_input: 0 } => format!("make {} as fast as at first", name(target)),
+        Action::Slow { target, ms_per_input: 0 } => format!("restore {} to normal speed", name(target)),
         Action::Slow { target, ms_per_input } => {
             format!("make {} slow, {} for each input", name(target), work(*ms_per_input))
         }
         Action::SetClock { target, change } => set_clock(&name(target), *change),
-        Action::Expire { target, timer } => format!("let {}'s {timer} timer run out before its time", name(target)),
+        Action::Expire { target, timer } => format!("let {}'s {timer} timer run out early", name(target)),
         Action::Request { to, op } => format!("ask {} to {}", name(to), describe_op(names, op)),
         Action::Shape { from, to, both_ways, change } => {
             let ends = shaped(names, from.as_ref(), to.as_ref(), *both_ways);
             match change {
                 Some(change) => format!("change {ends}: {}", describe_link_override(change)),
-                None => format!("make {ends} as at first"),
+                None => format!("restore {ends} to normal"),
             }
         }
         Action::DropMessage(selector) => format!("drop {}", describe_selector(names, selector)),
         Action::DelayMessage { selector, delay } => {
-            format!("hold up {} by {delay}", describe_selector(names, selector))
+            format!("delay {} by {}", describe_selector(names, selector), format_setting(*delay))
         }
-        Action::DuplicateMessage(selector) => format!("double {}", describe_selector(names, selector)),
+        Action::DuplicateMessage(selector) => format!("duplicate {}", describe_selector(names, selector)),
     }
 }
 
@@ -88,9 +88,9 @@ fn shaped(names: &Names, from: Option<&Target>, to: Option<&Target>, both_ways: 
 
 fn set_clock(whose: &str, change: ClockChange) -> String {
     match change {
-        ClockChange::Step(us) if us < 0 => format!("set {whose}'s clock back by {}", distance(us)),
-        ClockChange::Step(us) => format!("set {whose}'s clock ahead by {}", distance(us)),
-        ClockChange::Drift(0) => format!("make {whose}'s clock run as true time does"),
+        ClockChange::Step(us) if us < 0 => format!("set {whose}'s clock back by {}", format_setting(distance(us))),
+        ClockChange::Step(us) => format!("set {whose}'s clock ahead by {}", format_setting(distance(us))),
+        ClockChange::Drift(0) => format!("make {whose}'s clock run at normal speed"),
         ClockChange::Drift(ppm) => format!("change how {whose}'s clock runs: {}", drift(ppm)),
     }
 }
@@ -148,8 +148,8 @@ pub(super) fn describe_link_override(change: &LinkOverride) -> String {
     let mut parts: Vec<String> = Vec::new();
     parts.extend(change.latency.map(latency));
     parts.extend(change.loss.map(|lost| format!("{} lost", share(lost))));
-    parts.extend(change.duplication.map(|doubled| format!("{} doubled", share(doubled))));
-    parts.extend(change.reordering.map(|late| format!("{} held back", share(late))));
+    parts.extend(change.duplication.map(|copied| format!("{} duplicated", share(copied))));
+    parts.extend(change.reordering.map(|late| format!("{} reordered", share(late))));
     if parts.is_empty() { "nothing".to_owned() } else { parts.join(", ") }
 }
 
@@ -165,12 +165,12 @@ pub fn refusal_reason(names: &Names, error: &ActionError) -> String {
         ActionError::ProcessRunning(id) => format!("{} is running", names.of(*id)),
         ActionError::NoLink(a, b) => format!("there is no link between {} and {}", names.of(*a), names.of(*b)),
         ActionError::NothingToCut => "there is no working link to cut there".to_owned(),
-        ActionError::NothingToHeal => "nothing of that is cut".to_owned(),
+        ActionError::NothingToHeal => "none of those links is cut".to_owned(),
         ActionError::TooFewSides => "a partition needs two sides with somebody on them".to_owned(),
-        ActionError::OverlappingSides(id) => format!("{} can't stand on two sides at once", names.of(*id)),
+        ActionError::OverlappingSides(id) => format!("{} can't be on two sides at once", names.of(*id)),
         ActionError::AlreadyPaused(id) => format!("{} is paused already", names.of(*id)),
         ActionError::NotPaused(id) => format!("{} is not paused", names.of(*id)),
-        ActionError::NoChange(id) => format!("that is so already at {}", names.of(*id)),
+        ActionError::NoChange(id) => format!("that would change nothing at {}", names.of(*id)),
         ActionError::ClockDriftTooLarge(_) => {
             format!(
                 "a clock can gain or lose at most {} a second",
@@ -193,7 +193,7 @@ pub fn refusal_reason(names: &Names, error: &ActionError) -> String {
         ActionError::Halted(limit) => limit.to_string(),
         ActionError::NoSuchBranch => "there is no such branch".to_owned(),
         ActionError::CannotDeleteOriginalBranch => "the original run can't be deleted".to_owned(),
-        ActionError::CannotDeleteCurrentBranch => "this branch is looked at: look at another first".to_owned(),
+        ActionError::CannotDeleteCurrentBranch => "this is the current branch, so switch to another first".to_owned(),
         ActionError::BranchNameTooLong => format!("a name has at most {} letters", sim::timeline::BRANCH_NAME_MAX),
         ActionError::TooManyBranches => {
             format!("there are {} branches already: delete one", sim::timeline::BRANCHES_MAX)

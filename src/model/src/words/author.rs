@@ -20,13 +20,12 @@ impl Author {
     /// Begins a sentence with the author and a verb that agrees with it: `You crash`, `The lesson crashes`.
     pub(super) fn acts(self, verb: &str) -> String {
         let Self::Scenario(noun) = self else { return ["You ", verb].concat() };
-        let (stem, ending) = match verb {
-            "can't" => (verb, ""),
-            "crash" => (verb, "es"),
-            "empty" => ("empt", "ies"),
-            _ => (verb, "s"),
+        let ending = match verb {
+            "can't" => "",
+            "crash" => "es",
+            _ => "s",
         };
-        ["The ", noun, " ", stem, ending].concat()
+        ["The ", noun, " ", verb, ending].concat()
     }
 
     /// Names the author within a sentence.

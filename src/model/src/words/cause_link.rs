@@ -2,6 +2,7 @@
 
 use sim::Initiator;
 
+use super::format::format_time;
 use crate::view::CauseLink;
 
 /// Returns the clause that goes between an event and its cause: `it had received this`.
@@ -16,22 +17,24 @@ pub fn describe_cause_link(because: CauseLink) -> String {
         CauseLink::OpRequested => "it was asked to",
         CauseLink::MessageSentDueTo => "sent because of this",
         CauseLink::LinkHealed => "the link was healed before",
-        CauseLink::MessageDelayed => "it had been held up",
+        CauseLink::MessageDelayed => "it had been delayed",
         CauseLink::MessageDuplicated => "it is a copy",
         CauseLink::QueuedAtReceiver => "it had waited",
         CauseLink::ProcessPaused => "paused by this",
         CauseLink::SlowProcess => "slow since this",
-        CauseLink::ClockSkewed => "the clock runs wrong since this",
-        CauseLink::LinkDegraded => "the link is as it is since this",
-        CauseLink::TimerFiredEarly => "somebody made it run out",
+        CauseLink::ClockSkewed => "the clock has been wrong since this",
+        CauseLink::LinkDegraded => "the link was changed by this",
+        CauseLink::TimerFiredEarly => "it was made to run out early",
         CauseLink::TimerSetBy => "it was set by this",
-        CauseLink::NothingHeardSince(since) => return format!("nothing was heard since {since}, after this"),
-        CauseLink::AttemptFailed(since) => return format!("what began at {since} came to nothing"),
+        CauseLink::NothingHeardSince(since) => {
+            return format!("nothing was heard since {}, after this", format_time(since));
+        }
+        CauseLink::AttemptFailed(since) => return format!("the attempt that began at {} failed", format_time(since)),
         CauseLink::MessageLostDueTo => "lost to this",
         CauseLink::VoteReceived => "it had this vote",
         CauseLink::AlsoCausedBy => "and this",
         CauseLink::VotesRequestedBy => "asked for by this",
-        CauseLink::LeaderSince(since) => return format!("it has led since {since}"),
+        CauseLink::LeaderSince(since) => return format!("it has led since {}", format_time(since)),
         CauseLink::KeyCause | CauseLink::Measurement => "it follows from this",
         CauseLink::StepThatViolatedInvariant => "done in this step",
     };

@@ -2,7 +2,7 @@
 
 use core::borrow::Borrow;
 
-use sim::{Latency, Share, Span};
+use sim::{Latency, Share, Span, Time};
 
 use crate::settings::text::format_percent_number;
 
@@ -51,9 +51,30 @@ pub fn capitalize(text: &str) -> String {
     chars.next().map_or_else(String::new, |first| format!("{}{}", first.to_uppercase(), chars.as_str()))
 }
 
-/// Formats a duration, rounded down to whole milliseconds unless it is under 10 ms.
+/// Formats a measured duration in whole milliseconds, rounded down from 10 ms on: `212 ms`, `2.5 s`.
 pub fn format_span_rounded(span: Span) -> String {
-    if span < Span::from_millis(10) { span.to_string() } else { Span(span.0 / 1_000 * 1_000).to_string() }
+    match span.0 {
+        1..500 => "less than 1 ms".to_owned(),
+        us @ ..10_000 => format_setting(Span((us + 500) / 1_000 * 1_000)),
+        us => format_setting(Span(us / 1_000 * 1_000)),
+    }
+}
+
+/// Formats a moment to the nearest millisecond: `1674 ms`.
+pub fn format_time(at: Time) -> String {
+    format!("{} ms", at.0.saturating_add(500) / 1_000)
+}
+
+/// Formats a chosen duration, in seconds if one decimal is enough: `0.25 ms`, `250 ms`, `1.5 s`. One that an attack
+/// drew to the microsecond is rounded.
+pub(super) fn format_setting(span: Span) -> String {
+    let is_drawn = span.0 > 1_000 && !span.0.is_multiple_of(100);
+    let span = if is_drawn { Span(span.0.saturating_add(500) / 1_000 * 1_000) } else { span };
+    match (span.0 / 1_000_000, span.0 % 1_000_000) {
+        (seconds @ 1.., 0) => format!("{seconds} s"),
+        (seconds @ 1.., us) if us.is_multiple_of(100_000) => format!("{seconds}.{} s", us / 100_000),
+        _ => span.to_string(),
+    }
 }
 
 /// Returns the magnitude of an offset: 500 ms for -500,000 µs.
@@ -61,17 +82,22 @@ pub(super) fn distance(us: i64) -> Span {
     Span(us.unsigned_abs())
 }
 
-/// Formats a share: `5 %`, `0.25 %`.
+/// Formats a share: `5 %`, `0.25 %`. One that an attack drew to the millionth is rounded.
 pub(crate) fn share(share: Share) -> String {
+    const PERCENT: u32 = 10_000;
+    let is_drawn = share.0 > PERCENT && !share.0.is_multiple_of(PERCENT / 100);
+    let share = if is_drawn { Share((share.0 + PERCENT / 2) / PERCENT * PERCENT) } else { share };
     format!("{} %", format_percent_number(share))
 }
 
 /// Formats a latency: `latency 10 ms to 20 ms`.
 pub(super) fn latency(latency: Latency) -> String {
     match latency {
-        Latency::Fixed(span) => format!("latency {span}"),
-        Latency::Uniform(low, high) => format!("latency {low} to {high}"),
-        Latency::LongTail { usual, most } => format!("latency {usual} with a long tail up to {most}"),
+        Latency::Fixed(span) => format!("latency {}", format_setting(span)),
+        Latency::Uniform(low, high) => format!("latency {} to {}", format_setting(low), format_setting(high)),
+        Latency::LongTail { usual, most } => {
+            format!("latency {} with a long tail up to {}", format_setting(usual), format_setting(most))
+        }
     }
 }
 

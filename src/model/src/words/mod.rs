@@ -7,10 +7,12 @@
 mod action;
 mod author;
 mod cause_link;
+mod earlier;
 mod format;
 pub mod lazy;
 mod names;
 mod op;
+mod pattern;
 mod quote;
 #[cfg(test)]
 mod tests;
@@ -20,8 +22,10 @@ use sim::{
 };
 
 use self::author::Author;
-use self::format::distance;
+pub use self::earlier::current_invariant_name;
+use self::format::{distance, format_setting};
 use self::op::{completed, describe_task_outcome, invoked};
+pub use self::pattern::replace_pattern;
 pub use self::quote::has_words;
 use crate::choice::choice_name;
 use crate::invariants::InvariantViolation;
@@ -33,13 +37,13 @@ pub(crate) use action::links;
 pub use action::{describe_action, refusal_reason, refusal_sentence};
 pub use cause_link::describe_cause_link;
 pub use format::{
-    capitalize, count_with_noun, describe_epoch, entry_range, epoch_ring_label, format_span_rounded, join_with_and,
-    pluralize, spell_number, with_commas,
+    capitalize, count_with_noun, describe_epoch, entry_range, epoch_ring_label, format_span_rounded, format_time,
+    join_with_and, pluralize, spell_number, with_commas,
 };
 pub(crate) use format::{clock_off, drift, share, work};
 pub use names::Names;
 pub(crate) use names::target_name;
-pub use op::{describe_admin, describe_op, describe_outcome};
+pub use op::{describe_admin, describe_op, describe_outcome, request_noun};
 pub(crate) use op::{describe_setting_change, verdict};
 
 /// Describes a protocol's events in words.
@@ -118,7 +122,7 @@ pub fn describe_event<'a, P: Describe>(
             )
         }
         EventKind::Sent { to, message, .. } => {
-            format!("{me} sends {} {}", names.of(*to), P::describe_message(names, message))
+            format!("{me} sends {} {}", names.of(*to), with_article(P::describe_message(names, message)))
         }
         EventKind::Delivered { from, sent, .. } => {
             format!("{me} receives {} from {}", sent_message(*sent).what, names.of(*from))
@@ -127,20 +131,20 @@ pub fn describe_event<'a, P: Describe>(
             let (what, from, to) = (sent_message(*sent).what, names.of(*from), names.of(*to));
             match reason {
                 DropReason::CutInFlight | DropReason::SentIntoCut => {
-                    format!("The link from {from} to {to} loses {what}: cut by {}", cut_author(trace, event))
+                    format!("The link from {from} to {to} loses {what}, because {} cut it", cut_author(trace, event))
                 }
-                DropReason::ReceiverDown => format!("{what} from {from} is lost: {to} is down"),
+                DropReason::ReceiverDown => format!("{} from {from} is lost: {to} is down", capitalize(&what)),
                 DropReason::Random => format!("The link from {from} to {to} loses {what} by chance"),
                 DropReason::Injected(by) => format!("{} {what} from {from} to {to}", author(*by).acts("drop")),
-                DropReason::NoLink => format!("{what} from {from} is lost: there is no link to {to}"),
-                DropReason::InboxFull => format!("{what} from {from} is lost: too much waits at {to} already"),
+                DropReason::NoLink => format!("{} from {from} is lost: there is no link to {to}", capitalize(&what)),
+                DropReason::InboxFull => format!("{} from {from} is lost: {to}'s inbox is full", capitalize(&what)),
             }
         }
         EventKind::TimerFired { timer, set_at } => {
             match event.cause.and_then(|cause| trace.get(cause)).map(|e| &e.kind) {
                 Some(EventKind::Expired { by, .. }) => {
                     format!(
-                        "{me}'s {} timer runs out before its time: {} did it",
+                        "{me}'s {} timer runs out early, because {} triggered it",
                         P::timer_name(*timer),
                         author(*by).name()
                     )
@@ -163,20 +167,20 @@ pub fn describe_event<'a, P: Describe>(
                 P::describe_violation(names, violation)
             )
         }
-        EventKind::Wiped { by } => format!("{} {me}'s disk", author(*by).acts("empty")),
+        EventKind::Wiped { by } => format!("{} {me}'s disk", author(*by).acts("wipe")),
         EventKind::FsyncSet { by, is_lying: true } => {
-            format!("{} {me}'s fsync lie: it does nothing and says that it did", author(*by).acts("make"))
+            format!("{} {me}'s fsync lie: it reports success without writing", author(*by).acts("make"))
         }
         EventKind::FsyncSet { by, is_lying: false } => format!("{} {me}'s fsync work again", author(*by).acts("make")),
         EventKind::Paused { by } => format!("{} {me}", author(*by).acts("pause")),
         EventKind::Resumed { by } => format!("{} {me}", author(*by).acts("resume")),
-        EventKind::Slowed { by, ms_per_input: 0 } => format!("{} {me} as fast as at first", author(*by).acts("make")),
+        EventKind::Slowed { by, ms_per_input: 0 } => format!("{} {me} to normal speed", author(*by).acts("restore")),
         EventKind::Slowed { by, ms_per_input } => {
             format!("{} {me} slow: each input takes it {}", author(*by).acts("make"), work(*ms_per_input))
         }
         EventKind::ClockSet { by, change } => clock_set(me, author(*by), *change),
         EventKind::Expired { by, timer } => {
-            format!("{} {me}'s {} timer run out before its time", author(*by).acts("let"), P::timer_name(*timer))
+            format!("{} {me}'s {} timer run out early", author(*by).acts("let"), P::timer_name(*timer))
         }
         EventKind::Shaped { by, links, change } => {
             let links = action::links(names, links);
@@ -184,25 +188,47 @@ pub fn describe_event<'a, P: Describe>(
                 Some(change) => {
                     format!("{} {links}: {}", author(*by).acts("change"), action::describe_link_override(change))
                 }
-                None => format!("{} {links} as at first", author(*by).acts("make")),
+                None => format!("{} {links} to normal", author(*by).acts("restore")),
             }
         }
         EventKind::Delayed { by, sent, due, .. } => {
-            format!("{} up {}: it arrives at {due}", author(*by).acts("hold"), sent_message(*sent).with_route(names))
+            let message = sent_message(*sent).with_route(names);
+            format!("{} {message}: it arrives at {}", author(*by).acts("delay"), format_time(*due))
         }
         EventKind::Duplicated { by: Some(by), sent, .. } => {
-            format!("{} {}", author(*by).acts("double"), sent_message(*sent).with_route(names))
+            format!("{} {}", author(*by).acts("duplicate"), sent_message(*sent).with_route(names))
         }
         EventKind::Duplicated { by: None, sent, .. } => {
             let SentMessage { what, from, to } = sent_message(*sent);
-            format!("The link from {} to {} doubles {what} by chance", names.of(from), names.of(to))
+            format!("The link from {} to {} duplicates {what} by chance", names.of(from), names.of(to))
         }
         EventKind::Queued { from, sent, .. } => {
             let state = if past.active_pause(who, event.id).is_some() { "paused" } else { "busy" };
-            format!("{}'s {} waits at {me}: it is {state}", names.of(*from), sent_message(*sent).what)
+            let what = capitalize(&sent_message(*sent).what);
+            format!("{what} from {} waits at {me}, which is {state}", names.of(*from))
         }
         EventKind::Halted(limit) => format!("The run stops here: {limit}"),
     }
+}
+
+/// Describes an event for the short answer to *Why?*, if its full sentence has names that the picture may not have.
+pub(crate) fn describe_briefly<P: Describe>(names: &Names, event: &Event<P>) -> Option<String> {
+    match &event.kind {
+        EventKind::Violated(violation) => Some(describe_broken_promise::<P>(names, violation)),
+        EventKind::Cut { by, sides, links } => {
+            let [alone, others] = &sides[..] else { return None };
+            let is_isolated = alone.len() == 1 && others.len() > 2 && others.len() + 1 == names.count();
+            let cuts = Author::new(*by, P::SCENARIO_AUTHOR).acts("cut");
+            (is_isolated && !is_one_way(links))
+                .then(|| format!("{cuts} {} off from everything else", names.of(alone[0])))
+        }
+        _ => None,
+    }
+}
+
+/// Describes a violation by its facts alone. *Why?* leaves the promise unnamed, because a lab has its own name for it.
+pub fn describe_broken_promise<P: Describe>(names: &Names, violation: &sim::ViolationOf<P>) -> String {
+    ["A promise is broken: ", &P::describe_violation(names, violation)].concat()
 }
 
 /// Names the author of the cut that lost a message.
@@ -212,6 +238,13 @@ fn cut_author<P: Describe>(trace: &Trace<P>, dropped: &Event<P>) -> String {
         _ => Initiator::Lesson,
     };
     Author::new(by, P::SCENARIO_AUTHOR).name()
+}
+
+/// Puts "the" before a message's description, unless it has a determiner or is numbered: `the reply`, `entry 7`.
+fn with_article(message: String) -> String {
+    let first = message.split(' ').next().unwrap_or_default();
+    let needs_none = ["a", "the", "another", "entry", "entries"].contains(&first) || first.parse::<u64>().is_ok();
+    if needs_none { message } else { ["the ", &message].concat() }
 }
 
 /// A message's description, sender and receiver, taken from its `Sent` event.
@@ -226,7 +259,7 @@ impl SentMessage {
         let nobody = ProcessId(u8::MAX);
         match trace.get(sent).map(|event| (event.process, &event.kind)) {
             Some((from, EventKind::Sent { to, message, .. })) => {
-                Self { what: P::describe_message(names, message), from: from.unwrap_or(nobody), to: *to }
+                Self { what: with_article(P::describe_message(names, message)), from: from.unwrap_or(nobody), to: *to }
             }
             _ => Self { what: "a message".to_owned(), from: nobody, to: nobody },
         }
@@ -237,10 +270,13 @@ impl SentMessage {
     }
 }
 
+/// Returns whether a cut has links, but none in both directions.
+fn is_one_way(links: &[(ProcessId, ProcessId)]) -> bool {
+    !links.is_empty() && !links.iter().any(|&(a, b)| links.contains(&(b, a)))
+}
+
 fn cut(names: &Names, author: Author, sides: &[Vec<ProcessId>], links: &[(ProcessId, ProcessId)]) -> String {
     let cuts = author.acts("cut");
-    // A one-way cut contains no link in both directions.
-    let one_way = links.first().is_some_and(|_| !links.iter().any(|&(a, b)| links.contains(&(b, a))));
     match (sides, links) {
         ([from, to], &[(a, b)]) if from.len() == 1 && to.len() == 1 => {
             format!("{cuts} the link from {} to {}", names.of(a), names.of(b))
@@ -251,7 +287,7 @@ fn cut(names: &Names, author: Author, sides: &[Vec<ProcessId>], links: &[(Proces
         ([first, rest @ ..], _) => {
             let rest: Vec<String> = rest.iter().map(|side| names.join_with_and(side)).collect();
             let what = format!("{cuts} {} from {}", names.join_with_and(first), rest.join(" from "));
-            if one_way { format!("{what}, one way only: {}", action::one_way(names, sides)) } else { what }
+            if is_one_way(links) { format!("{what}, one way only: {}", action::one_way(names, sides)) } else { what }
         }
         ([], _) => format!("{cuts} nothing"),
     }
@@ -271,9 +307,9 @@ fn healed(names: &Names, author: Author, links: &[(ProcessId, ProcessId)]) -> St
 fn clock_set(me: &str, author: Author, change: ClockChange) -> String {
     let (sets, makes) = (author.acts("set"), author.acts("make"));
     match change {
-        ClockChange::Step(us) if us < 0 => format!("{sets} {me}'s clock back by {}", distance(us)),
-        ClockChange::Step(us) => format!("{sets} {me}'s clock ahead by {}", distance(us)),
-        ClockChange::Drift(0) => format!("{makes} {me}'s clock run as true time does"),
+        ClockChange::Step(us) if us < 0 => format!("{sets} {me}'s clock back by {}", format_setting(distance(us))),
+        ClockChange::Step(us) => format!("{sets} {me}'s clock ahead by {}", format_setting(distance(us))),
+        ClockChange::Drift(0) => format!("{makes} {me}'s clock run at normal speed"),
         ClockChange::Drift(ppm) => {
             let way = if ppm < 0 { "slow" } else { "fast" };
             format!("{makes} {me}'s clock run {way}: {}", drift(ppm))

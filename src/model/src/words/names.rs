@@ -32,6 +32,11 @@ impl Names {
         self.0.get(id.index()).map(String::as_str)
     }
 
+    /// Returns the number of processes.
+    pub(super) const fn count(&self) -> usize {
+        self.0.len()
+    }
+
     /// Returns whether a process has this name.
     pub(crate) fn has(&self, name: &str) -> bool {
         self.0.iter().any(|other| other == name)

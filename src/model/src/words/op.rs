@@ -24,6 +24,15 @@ pub fn describe_op(names: &Names, op: &Op) -> String {
     }
 }
 
+/// Names an operation as a noun, to follow a possessive or an article: `write of x = 7`, `read of x`.
+pub fn request_noun(op: &Op) -> String {
+    match op {
+        Op::Put { key, value } if describe_setting_change(key, value).is_none() => format!("write of {op}"),
+        Op::Get { key } | Op::Read { key, .. } => format!("read of {key}"),
+        _ => op.to_string(),
+    }
+}
+
 /// Describes a write that changes a live setting, in the infinitive: `set likes to serve`.
 pub(crate) fn describe_setting_change(key: &str, value: &str) -> Option<String> {
     match key.strip_prefix(POLICY_KEY_PREFIX) {
@@ -79,6 +88,7 @@ fn value_or_none(value: Option<&str>) -> &str {
 
 pub(super) fn completed(names: &Names, me: &str, op: Option<&Op>, outcome: &Outcome) -> String {
     let what = op.map_or_else(|| "its operation".to_owned(), |op| describe_op(names, op));
+    let request = op.map_or_else(|| "request".to_owned(), request_noun);
     match (outcome, op) {
         (Outcome::Written, Some(Op::Put { .. })) => format!("{me} hears that {} is written", op_label(op)),
         (Outcome::Written, Some(Op::Append { key, value })) => format!("{me} hears that {value} is appended to {key}"),
@@ -87,11 +97,7 @@ pub(super) fn completed(names: &Names, me: &str, op: Option<&Op>, outcome: &Outc
         (Outcome::Written, Some(Op::Take { key, count })) => format!("{me} hears that it has {count} of {key}"),
         (Outcome::Written, _) => format!("{me} hears that this is done: {what}"),
         (Outcome::Value(value), _) => {
-            format!(
-                "{me} gets the answer to {}: {}",
-                op_label(op),
-                value.as_deref().unwrap_or("no value").replace(" | ", " and ")
-            )
+            format!("{me}'s {request} returns {}", value_or_none(value.as_deref()).replace(" | ", " and "))
         }
         (Outcome::ConditionFailed(found), Some(Op::Cas { key, expected, .. })) => format!(
             "{me} hears that nothing changes: {key} is {}, not {}",
@@ -106,22 +112,17 @@ pub(super) fn completed(names: &Names, me: &str, op: Option<&Op>, outcome: &Outc
             let it = if matches!(op, Some(Op::Put { .. })) { "the version" } else { "it" };
             format!("{me} hears that nothing changes: {it} is {}", value_or_none(found.as_deref()))
         }
-        (Outcome::Refused, _) => format!("{me} fails to {what}: it is refused, and not done"),
+        (Outcome::Refused, _) => format!("{me}'s request to {what} is refused"),
         (Outcome::Siblings(values), _) => {
-            format!(
-                "{me} gets {} answers at once to {}: {}",
-                values.len(),
-                op_label(op),
-                join_with_and(&siblings(values))
-            )
+            format!("{me}'s {request} finds {} concurrent values: {}", values.len(), join_with_and(&siblings(values)))
         }
         (Outcome::Unknown, Some(Op::Get { .. } | Op::Read { .. })) => {
-            format!("{me} gives up on {}: no answer", op_label(op))
+            format!("{me} gives up on the {request}: no answer came")
         }
         (Outcome::Unknown, Some(Op::Put { .. })) => {
-            format!("{me} gives up on {}: it may take effect or not", op_label(op))
+            format!("{me} gives up on the {request}, which may or may not take effect")
         }
-        (Outcome::Unknown, _) => format!("{me} gives up on its request to {what}: it may take effect or not"),
+        (Outcome::Unknown, _) => format!("{me} gives up on the request to {what}, which may or may not take effect"),
     }
 }
 

@@ -1,47 +1,119 @@
 //! Lab files name an event by quoting a part of its sentence. A quote of a released wording still names that event.
 
-/// Today's words, each with the released words that they have replaced.
-const EARLIER_WORDS: [(&str, &str); 26] = [
-    (": that would change nothing", ": it is so already"),
-    ("repair ticket", "call-out"),
-    ("gets a watch event: ", "is told that "),
-    ("with sequence number ", "with number "),
-    ("gets the lock, with token ", "gets lock "),
-    ("token ", "lock "),
-    ("there is a deadlock", "transactions are waiting for each other's locks"),
-    (" aborts ", " refuses "),
-    (" stores order ", " keeps order "),
-    (" redelivers an order", " sends an order again"),
-    (" before, so it sends no second ", ", and hands out no second "),
-    (" has seen order ", " remembers order "),
-    (" sends the ", " hands out the "),
-    (" sends a second ", " hands out a second "),
-    (" compensates a step", " undoes a step"),
-    (" declines order ", " says no to order "),
-    (" now runs version ", " now runs the version "),
-    (" asynchronously", " later"),
-    (" synchronously", " now"),
-    ("acknowledgment", "confirmation"),
-    (" marks order ", " crosses out order "),
-    (" as sent", ""),
-    (" redelivers order ", " sends order "),
-    (" rejects ", " refuses "),
-    ("The attack ", "The lesson "),
-    (" the attack", " the lesson"),
-];
+use super::earlier::{ANY_NUMBER, FIRST_WORDS, INVARIANT_NAMES, PREVIOUS_WORDS};
+use super::pattern::replace_pattern;
+
+/// The [`letter_pairs`] of each pattern in [`PREVIOUS_WORDS`]. A run has too many events to try them all on each.
+static PATTERN_PAIRS: [u128; PREVIOUS_WORDS.len()] = {
+    let (mut pairs, mut index) = ([0; PREVIOUS_WORDS.len()], 0);
+    while index < pairs.len() {
+        pairs[index] = letter_pairs(PREVIOUS_WORDS[index].0, true);
+        index += 1;
+    }
+    pairs
+};
 
 /// Whether a sentence has these words, or had them in a released wording.
 pub fn has_words(sentence: &str, quote: &str) -> bool {
-    sentence.contains(quote) || earlier_wording(sentence).contains(quote)
+    if sentence.contains(quote) {
+        return true;
+    }
+    let plain_quote = with_plain_numbers(quote);
+    let is_quoted = |wording: &str| contains(&with_plain_numbers(wording), &plain_quote);
+    let renamed = INVARIANT_NAMES.iter().filter(|_| sentence.starts_with("The promise"));
+    let mut wording = renamed.fold(sentence.to_owned(), |text, (today, earlier)| text.replace(today, earlier));
+    let mut pairs = letter_pairs(&wording, false);
+    for ((today, earlier), needed) in PREVIOUS_WORDS.iter().zip(&PATTERN_PAIRS) {
+        if needed & !pairs != 0 {
+            continue;
+        }
+        // A pattern may also fit a sentence that it wasn't written for, so each step on the way back counts.
+        let next = replace_pattern(&wording, today, earlier);
+        if next != wording && (is_quoted(&wording) || is_quoted(&first_wording(&wording))) {
+            return true;
+        }
+        (pairs, wording) = (letter_pairs(&next, false), next);
+    }
+    is_quoted(&wording) || is_quoted(&first_wording(&wording))
 }
 
-fn earlier_wording(sentence: &str) -> String {
+fn first_wording(sentence: &str) -> String {
     // The book has always "rejected" a token.
     let applies =
         |(today, _): &&(&str, &str)| sentence.contains(today) && !(*today == " rejects " && sentence.contains("token"));
     let earlier =
-        EARLIER_WORDS.iter().filter(applies).fold(sentence.to_owned(), |text, (today, then)| text.replace(today, then));
+        FIRST_WORDS.iter().filter(applies).fold(sentence.to_owned(), |text, (today, then)| text.replace(today, then));
     if sentence.contains(" redelivers order ") { [earlier.trim_end_matches('.'), " again"].concat() } else { earlier }
+}
+
+/// Hashes each pair of adjacent bytes to a bit. A text can only match a pattern if it has all of the pattern's bits.
+const fn letter_pairs(text: &str, is_pattern: bool) -> u128 {
+    let (bytes, mut pairs, mut index, mut is_in_placeholder) = (text.as_bytes(), 0, 1, false);
+    while index < bytes.len() {
+        let (first, second) = (bytes[index - 1], bytes[index]);
+        is_in_placeholder |= first == b'{' || second == b'{';
+        if !(is_pattern && is_in_placeholder) {
+            pairs |= 1 << (first.wrapping_mul(31).wrapping_add(second) % 128);
+        }
+        is_in_placeholder &= first != b'}' || second == b'{';
+        index += 1;
+    }
+    pairs
+}
+
+/// Writes durations in whole milliseconds and other numbers without separators: `1.5 s` becomes `1500 ms`.
+fn with_plain_numbers(text: &str) -> String {
+    let (mut plain, mut rest) = (String::new(), text);
+    while let Some(start) = rest.find(|c: char| c.is_ascii_digit()) {
+        let (before, tail) = rest.split_at(start);
+        let end = tail.find(|c: char| !c.is_ascii_digit() && c != ',' && c != '.').unwrap_or(tail.len());
+        let (number, after) = tail.split_at(tail[..end].trim_end_matches([',', '.']).len());
+        let after_seconds = after.strip_prefix(" s").filter(|rest| !rest.starts_with(char::is_alphabetic));
+        // A quote may end before its unit.
+        let is_in_ms = after.starts_with(" ms") || (after.is_empty() && number.contains('.'));
+        plain.push_str(before);
+        match (thousandths(number), after_seconds) {
+            (Some(ms), Some(_)) => plain.extend([&ms.to_string(), " ms"]),
+            _ if after.starts_with(" %") && is_drawn_share(number) => {
+                let share = thousandths(&number[..number.len().min(4)]).unwrap_or_default();
+                plain.push_str(&((share + 500) / 1_000).to_string());
+            }
+            (Some(us), None) if is_in_ms => plain.push_str(&(us.saturating_add(500) / 1_000).to_string()),
+            _ if number.split(',').skip(1).all(|group| group.len() == 3) => plain.extend(number.split(',')),
+            _ => plain.push_str(number),
+        }
+        rest = after_seconds.filter(|_| thousandths(number).is_some()).unwrap_or(after);
+    }
+    plain + rest
+}
+
+/// Whether a percentage is one that sentences round: above 1, with more than two decimals.
+fn is_drawn_share(number: &str) -> bool {
+    number.split_once('.').is_some_and(|(whole, decimals)| whole != "0" && decimals.len() > 2)
+}
+
+/// Parses a number with up to three decimals.
+fn thousandths(number: &str) -> Option<u64> {
+    let (whole, decimals) = number.split_once('.').unwrap_or((number, ""));
+    [whole, decimals, "000".get(decimals.len()..)?].concat().parse().ok()
+}
+
+/// Like [`str::contains`], but an [`ANY_NUMBER`] in the wording matches any digits in the quote.
+fn contains(wording: &str, quote: &str) -> bool {
+    let matches_from = |start: usize| {
+        let mut rest = quote;
+        for expected in wording[start..].chars() {
+            let is_match = |c: char| c == expected || (expected == ANY_NUMBER && c.is_ascii_digit());
+            let Some(next) = rest.strip_prefix(is_match) else { break };
+            rest = if expected == ANY_NUMBER { next.trim_start_matches(is_match) } else { next };
+        }
+        rest.is_empty()
+    };
+    if wording.contains(ANY_NUMBER) {
+        wording.char_indices().any(|(start, _)| matches_from(start))
+    } else {
+        wording.contains(quote)
+    }
 }
 
 #[cfg(test)]
@@ -54,7 +126,23 @@ mod tests {
             ("The attack crashes A", "The lesson crashes A", "You crash A"),
             ("B gets the lock, with token 2", "B gets lock 2", "B gets lock 3"),
             ("DB redelivers order 1 to Courier", "DB sends order 1 to Courier again", "order 2 to Courier again"),
-            ("DB aborts B: there is a deadlock", "DB refuses B: transactions are waiting", "DB refuses A"),
+            ("The lesson wipes B's disk", "empties B's disk", "empties A's disk"),
+            ("You drop the result from D to S", "drop result from D", "drop reply"),
+            ("c1's read of x returns nothing", "c1 gets the answer to read x: no value", "read x: 1"),
+            ("c1's request times out after 2.5 s", "patience ends after 2500 ms", "after 2400 ms"),
+            ("B accepts x = 1 and stamps it 1211 ms, count 2", "stamps it 1210.657 ms+2", "1209.657 ms"),
+            ("D's queue is full: 1,000 requests are waiting, so it refuses new ones", "full: 1000 wait", "100 wait"),
+            (
+                "the database has applied c1's write of x = 1 twice",
+                "c1's x = 1 is in the database twice, as row 12 and",
+                "c2's x",
+            ),
+            ("The promise “No lost payout” is broken: 20 is paid out", "“Book and till” is broken", "Never back"),
+            (
+                "DB aborts B's transaction: there is a deadlock",
+                "DB refuses B: transactions are waiting",
+                "DB refuses A",
+            ),
             ("Book rejects A: its token is 1, and 2 has been seen", "Book rejects A: its lock is 1", "Book refuses"),
             (
                 "W has seen order 1 before, so it sends no second parcel",

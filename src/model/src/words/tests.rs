@@ -126,7 +126,7 @@ fn every_action_is_described() {
     }
     assert_eq!(
         action::describe_link_override(&change),
-        "latency 5 ms with a long tail up to 50 ms, 5 % lost, 0.25 % doubled, 0.0001 % held back"
+        "latency 5 ms with a long tail up to 50 ms, 5 % lost, 0.25 % duplicated, 0.0001 % reordered"
     );
     assert_well_formed_event_text(&action::describe_link_override(&LinkOverride::default()));
 }

@@ -47,12 +47,12 @@ pub enum Violation {
 }
 
 model::invariants! {
-    NoOrderLost: "No acknowledged order is lost", "What a client was told is done is in the database",
+    NoOrderLost: "No acknowledged order is lost", "Every request that was reported as done is in the database",
         violated by OrderLost;
     AtMostOnce: "At most once", "An order takes effect once, however often it is sent", violated by DuplicateOrder;
-    FailedOrderNeverCommits: "Failed is not done",
-        "What a service says has failed, the database has not done and will not do", violated by FailedOrderCommitted;
-    NoPhantomOrders: "No order from nowhere", "The database holds what clients asked for, and nothing else",
+    FailedOrderNeverCommits: "No effect after failure",
+        "The database never applies a request that a service reports as failed", violated by FailedOrderCommitted;
+    NoPhantomOrders: "No phantom order", "The database holds what clients asked for, and nothing else",
         violated by PhantomOrder;
     ConnectionPoolLimit: "Pool limit", "A service uses no more connections than it may", violated by PoolExceeded;
 }

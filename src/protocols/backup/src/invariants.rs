@@ -78,14 +78,14 @@ pub enum Violation {
 }
 
 model::invariants! {
-    Durability: "Durability", "A write that a client was told of is in the log of every later primary",
+    Durability: "Durability", "An acknowledged write is in the log of every later primary",
         violated by AckedWriteLost;
     OnePrimaryPerEpoch: "One primary", "At most one server is primary in an epoch", violated by TwoPrimariesInEpoch;
     LogMatching: "Log agreement", "Two logs that have an entry of the same epoch and index are the same up to it",
         violated by LogMatchingBroken;
-    OpLoggedAtMostOnce: "At most once", "An operation stands in a log once, however often it is sent",
+    OpLoggedAtMostOnce: "At most once", "An operation is in a log at most once, however often it is sent",
         violated by OpAppendedTwice;
-    ReplicatedBeforeAck: "Copies", "Before a write is acknowledged, as many backups have it as the settings ask for",
+    ReplicatedBeforeAck: "Replication before ack", "Before a write is acknowledged, as many backups have it as the settings ask for",
         violated by AckedWithTooFewCopies;
 }
 

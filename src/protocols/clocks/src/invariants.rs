@@ -52,17 +52,17 @@ model::invariants! {
     CausallyLaterWriteWins: "Causality", "A write that happened after another never loses to it",
         violated by CausallyLaterWriteLost;
     ClockCondition: "Clock condition",
-        "What happened after something else has a higher stamp; wall clocks promise no such thing",
+        "An event that happened after another has a higher stamp; wall clocks promise no such thing",
         violated by StampNotIncreasing;
     StrongClockCondition: "Strong clock condition",
-        "For vectors the converse, too: a lower stamp is of something that happened before",
+        "With vectors, the converse holds too: an event with a lower stamp happened before",
         violated by VectorOrderNotCausal;
     NoConcurrentWriteLost: "No silent loss",
         "With siblings, a write is there until one that happened after it replaces it", violated by ConcurrentWriteLost;
     HybridStampNearWallClock: "Bounded drift",
         "A hybrid stamp is never behind its replica's wall clock, nor further ahead than the bound",
         violated by HybridStampDrifted;
-    Convergence: "Convergence", "Replicas that have taken in the same writes hold the same values",
+    Convergence: "Convergence", "Replicas that have received the same writes hold the same values",
         violated by ReplicasDiverged;
 }
 

@@ -11,7 +11,7 @@ use crate::{Cluster, CommitProcess, Database, LocalState, Method, Payment};
 model::invariants! {
     OneOutcome: "One outcome", "No transfer is committed in one place and aborted in another";
     Unanimity: "Unanimity", "A two-phase commit succeeds only if both databases have voted yes";
-    Durability: "Commits last", "No database drops a transfer that its client was told had succeeded";
+    Durability: "Durable commits", "No database drops a transfer that its client was told had succeeded";
 }
 
 /// A transfer that breaks an invariant.

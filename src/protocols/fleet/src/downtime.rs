@@ -42,14 +42,16 @@ pub(crate) fn explain(
         format!("{name} has had {}, of {} on average", count_with_noun(count, "outage"), duration(each)),
         match during {
             0 => format!("The service never stopped while {name} was down"),
-            _ if during == all => format!("The service has been down for {total}, always while {name} was"),
-            _ if hours(during) == 0 => format!("The service has been down for {total}, only briefly while {name} was"),
-            _ => format!("The service has been down for {total}, {} of them while {name} was", hours(during)),
+            _ if during == all => format!("The service has been down for {total}, always while {name} was down"),
+            _ if hours(during) == 0 => {
+                format!("The service has been down for {total}, only briefly while {name} was down")
+            }
+            _ => format!("The service has been down for {total}, {} of them while {name} was down", hours(during)),
         },
     ];
     causes.extend(layout.config.prices.map(|prices| {
         let [hour, visit] = [prices.per_downtime_hour, prices.per_technician_visit].map(|it| with_commas(it.into()));
-        format!("An hour of downtime costs {hour} €, and a repair ticket {visit} €")
+        format!("An hour of downtime costs €{hour}, and a repair ticket €{visit}")
     }));
     Some(causes)
 }

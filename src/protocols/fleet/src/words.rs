@@ -60,6 +60,13 @@ impl Narrate for Fleet {
         Self::describe_violation(scene.names, violation) + "."
     }
 
+    /// A room is drawn only if it has machines, or an operator can move some into it.
+    fn is_drawn(&self, id: ProcessId) -> bool {
+        let layout = &self.layout;
+        let has_machines = (0..layout.machine_count).any(|machine| layout.initial_room(machine) == Some(id));
+        !layout.room_ids.contains(&id) || has_machines || self.operator_count > 0
+    }
+
     /// Reports what failed or recovered, and how many machines are still up.
     fn narrate_fault(scene: &NarrationContext<'_, Self>, event: &Event<Self>) -> Option<String> {
         let layout = &scene.protocol.layout;
@@ -81,12 +88,22 @@ impl Narrate for Fleet {
             return Some(format!("{} {happens}, but it is not in use.", scene.name(who)));
         }
         let (running, all, config) = (running_after(scene, event), layout.machine_count, &layout.config);
+        if all == 1 {
+            let is_recovery = matches!(event.kind, Kind::Restarted { .. } | Kind::Resumed { .. });
+            let verdict = match (is_recovery, running) {
+                (false, 0) => "so the service is down",
+                (true, 0) => "but the service is still down",
+                (false, _) => "but the service stays up",
+                (true, _) => "and the service is up",
+            };
+            return Some(format!("{} {happens}, {verdict}.", scene.name(who)));
+        }
         let verdict = match running >= config.required_machines.required_count(all) {
             false => ", so the service is down",
             true if config.required_machines == RequiredMachines::One && config.failover_minutes > 0 => "",
             true => ", which is enough",
         };
-        let (me, are) = (scene.name(who), if running == 1 || all == 1 { "is" } else { "are" });
+        let (me, are) = (scene.name(who), if running == 1 { "is" } else { "are" });
         let full = format!("{me} {happens}. {running} of {all} {are} up{verdict}.");
         Some(first_fitting_text([full, format!("{me} {happens}.")]))
     }

@@ -71,14 +71,14 @@ model::invariants! {
         "If R + W > N and quorums are strict, a read that begins after a write was acknowledged returns it or what replaces it",
         violated by StaleRead;
     LastWriterWins: "The last writer wins",
-        "By clock, a server never gives up a version for one with a smaller stamp, or for nothing",
+        "With timestamps, a server never gives up a version for one with a smaller stamp, or for nothing",
         violated by TimestampRegressed;
-    NoSiblingDropped: "No sibling is dropped", "By vectors, a server gives up a version only for one that has seen it",
+    NoSiblingDropped: "No sibling is dropped", "With version vectors, a server gives up a version only for one that has seen it",
         violated by SiblingDropped;
-    SiblingsAreConcurrent: "Siblings are concurrent", "By vectors, no version stands beside one that has seen it",
+    SiblingsAreConcurrent: "Siblings are concurrent", "With version vectors, no version is kept beside one that has seen it",
         violated by SupersededVersionKept;
     NoHintLost: "Hints are delivered or kept",
-        "A server drops a hint only when the server that it is for has what it holds", violated by HintLost;
+        "A server drops a hint only when its intended replica has the write", violated by HintLost;
 }
 
 impl InvariantChecker {

@@ -102,20 +102,20 @@ pub enum Violation {
 
 model::invariants! {
     /// Applies only while stock has the policy `refuse`.
-    StockNeverNegative: "Stock never below zero", "While stock is agreed on, no node ever shows less than none",
+    StockNeverNegative: "Stock never below zero", "While stock is agreed on, no node ever shows a negative stock",
         violated by NegativeStock;
     SingleTotalOrder: "One history",
-        "There is one order of what is agreed on, and a majority has what is settled of it",
+        "Agreed operations have one order, and a majority has each committed one",
         violated by TotalOrderDiverged | CommittedWithoutMajority;
     NoLikeLost: "No like is lost", "A node that has heard of all likes counts each of them once", violated by LikesLost;
-    ReplicasConverge: "Replicas converge", "Nodes that know of the same operations show the same",
+    ReplicasConverge: "Replicas converge", "Nodes that know of the same operations show the same values",
         violated by ReplicasDiverged;
     ConflictsCounted: "Conflicts are counted", "A node that has heard of everything counts every conflict",
         violated by TooFewWriteConflictsCounted;
     ReadYourWrites: "Read your writes",
         "A read sees what its client has written before, unless each operation goes to any node",
         violated by ReadMissedOwnWrite;
-    RefusedOpNeverExecutes: "Refused means not done", "What a client was told is refused is never done",
+    RefusedOpNeverExecutes: "No effect after refusal", "A request that was reported as refused is never applied",
         violated by RefusedButExecuted;
 }
 

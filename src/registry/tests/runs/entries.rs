@@ -41,7 +41,7 @@ fn the_leader_takes_an_entry_in_before_its_followers_store_it() {
     let leads = nodes.iter().find(|node| node.name == leader).expect("it is there");
     let taken = |id: ProcessId| run.log_entry_events(id, 2).appended.expect("all have it");
     let first = taken(leads.id);
-    assert!(first.text.contains("takes"), "{}", first.text);
+    assert!(first.text.contains("appends"), "{}", first.text);
     for node in nodes.iter().filter(|node| node.name != leader) {
         let stored = taken(node.id);
         assert!(stored.id > first.id && stored.text.contains("stores"), "{}", stored.text);

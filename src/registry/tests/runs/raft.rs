@@ -237,7 +237,7 @@ fn what_cannot_be_done_is_refused_in_words() {
     let op = Op::Get { key: "x".into() };
     for (action, words) in [
         (Action::Restart(target("A")), "This can't be done: A is running"),
-        (Action::HealAll, "This can't be done: nothing of that is cut"),
+        (Action::HealAll, "This can't be done: none of those links is cut"),
         (Action::Crash(c1.clone()), "This can't be done: c1 is a client: only servers crash"),
         (Action::Request { to: target("A"), op }, "This can't be done: A is a server: ask a client"),
         (

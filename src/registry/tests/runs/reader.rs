@@ -108,7 +108,7 @@ fn a_message_that_waits_leads_back_to_the_stall_of_its_receiver() {
     let script = vec![action_at(2_000, Action::Pause(stalled.clone())), action_at(3_000, Action::Resume(stalled))];
     let run = run_of(1, 5_000, script);
     let name = letter(old);
-    let waits = find(&run, 2_000, &format!("waits at {name}: it is paused"));
+    let waits = find(&run, 2_000, &format!("waits at {name}, which is paused"));
     assert!(waits.at < ms(3_000), "{waits:?}");
     let chain = why(&run, 3_000, &format!("{name} steps down"));
     leads_back(&chain, &["steps down", "receives", "waits at", &format!("The lesson pauses {name}")]);
@@ -145,7 +145,7 @@ fn an_election_under_a_slow_leader_leads_back_to_its_slowness() {
     let chain = why_an_election(&run, 2_000);
     leads_back(&chain, &["becomes candidate", "election timer runs out", "each input takes it 300 ms"]);
     assert_eq!(chain[1].link_to_cause, Some(CauseLink::SlowProcess));
-    find(&run, 2_000, "it is busy");
+    find(&run, 2_000, "which is busy");
 }
 
 #[test]
@@ -174,7 +174,7 @@ fn an_election_that_somebody_forced_leads_back_to_them() {
     let expire = Action::Expire { target: Target::Process(follower), timer: "election".into() };
     let run = run_of(1, 3_000, vec![action_at(2_000, expire)]);
     let chain = why_an_election(&run, 2_000);
-    leads_back(&chain, &["becomes candidate", "runs out before its time: the lesson did it", "The lesson lets"]);
+    leads_back(&chain, &["becomes candidate", "runs out early, because the lesson triggered it", "The lesson lets"]);
     assert_eq!(chain[1].link_to_cause, Some(CauseLink::TimerFiredEarly));
 }
 
@@ -192,7 +192,7 @@ fn a_message_that_was_held_up_says_so_and_goes_on_to_why_it_was_sent() {
     scenario.script = script.into_iter().map(|act| sim::Scheduled { at: moment, ..act }).collect();
     let mut run = start(&scenario);
     run.seek(ms(4_000));
-    let delayed = find(&run, 2_000, "The lesson holds up heartbeat");
+    let delayed = find(&run, 2_000, "The lesson delays the heartbeat");
     let late = run.events(ms(2_000), ms(4_000)).into_iter().find(|event| {
         run.cause_chain(event.id).get(1).is_some_and(|step| step.event.id == delayed.id)
             && event.text.contains("receives")
@@ -205,8 +205,8 @@ fn a_message_that_was_held_up_says_so_and_goes_on_to_why_it_was_sent() {
 #[test]
 fn a_client_that_waits_too_long_leads_back_to_what_took_its_answer() {
     let run = run_of(1, 4_000, vec![action_at(2_000, Action::Crash(leader()))]);
-    let chain = why(&run, 2_000, "c1 has no answer");
-    leads_back(&chain, &["has no answer", "has waited", "is lost", "The lesson crashes"]);
+    let chain = why(&run, 2_000, "c1 gets no answer");
+    leads_back(&chain, &["gets no answer", "has waited", "is lost", "The lesson crashes"]);
 }
 
 #[test]
@@ -298,21 +298,21 @@ fn everything_that_happens_is_said_and_no_rust_shows_through() {
         "pauses",
         "resumes",
         "makes C slow",
-        "as fast as at first",
+        "to normal speed",
         "run fast",
         "clock back by 250 ms",
         "one way only",
         "fsync lie",
         "fsync work again",
         "drops",
-        "holds up",
-        "doubles",
-        "before its time",
-        "empties",
-        "at first",
+        "delays",
+        "duplicates",
+        "early",
+        "wipes",
+        "to normal",
         "waits at",
         "by chance",
-        "with a long tail up to 80 ms, 5 % lost, 5 % doubled, 5 % held back",
+        "with a long tail up to 80 ms, 5 % lost, 5 % duplicated, 5 % reordered",
     ] {
         assert!(events.iter().any(|event| event.text.contains(words)), "nobody says `{words}`");
     }
@@ -443,7 +443,10 @@ fn branches_have_names_and_are_compared_and_deleted() {
     assert_eq!(run.first_difference(0, 0), None);
     assert_eq!(run.first_difference(0, 9), None);
     let refused = |result: Result<(), model::Refusal>| result.unwrap_err().to_string();
-    assert_eq!(refused(run.delete_branch(1)), "This can't be done: this branch is looked at: look at another first");
+    assert_eq!(
+        refused(run.delete_branch(1)),
+        "This can't be done: this is the current branch, so switch to another first"
+    );
     assert_eq!(refused(run.delete_branch(0)), "This can't be done: the original run can't be deleted");
     assert_eq!(refused(run.name_branch(7, None)), "This can't be done: there is no such branch");
     run.switch_branch(0);

@@ -101,7 +101,7 @@ fn a_transfer_is_seen_and_is_why_the_other_leads() {
     let run = run_with(|_| {}, 3_000, script);
     let chain = why(&run, 2_000, "becomes candidate");
     let sentences = chain_sentences(&chain);
-    assert!(sentences.iter().any(|text| text.contains("receives TimeoutNow")), "{sentences:#?}");
+    assert!(sentences.iter().any(|text| text.contains("receives the TimeoutNow")), "{sentences:#?}");
     assert!(sentences.iter().any(|text| text.contains("its log is complete")), "{sentences:#?}");
     let refused = run.events(ms(2_000), ms(2_000)).into_iter().find(|event| event.text.contains("does not hand"));
     assert_eq!(refused.expect("one at a time").kind, EventKind::ActionRefused);
@@ -163,7 +163,7 @@ fn reads_that_wait_and_leases_are_seen() {
     scenario.protocol = ProtocolConfig::Raft(config);
     let mut run = testing::run_until(&scenario, ms(4_000));
     let say = |words: &str| run.events(Time::ZERO, ms(4_000)).iter().any(|event| event.text.contains(words));
-    for words in ["reads x by a read index", "makes sure that it still leads", "read by read index", "read by lease"] {
+    for words in ["reads x by a read index", "checks that it still leads", "read by read index", "read by lease"] {
         assert!(say(words), "nobody says `{words}`");
     }
     first_row(&mut run, 2_000, 3_000, "reads that wait");

@@ -127,7 +127,7 @@ describe('the inspector', () => {
       assert.equal(late.groups[0].title, 'Message not on its way any more');
       assert.equal(parseInt((await facts(panel)).arrived, 10), due);
       await panel.getByRole('button', { name: 'its arrival' }).click();
-      assert.match((await shown(panel)).head, new RegExp(`^${said.to} receives RequestVote for term 3 from ${said.from}`));
+      assert.match((await shown(panel)).head, new RegExp(`^${said.to} receives the RequestVote for term 3 from ${said.from}`));
       await context.close();
     });
 

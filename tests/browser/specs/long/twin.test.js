@@ -134,7 +134,7 @@ describe('the plate in words', () => {
       await goTo(words, 6_550);
       const log = (await lines(words)).map(({ text }) => text).join('\n');
       const value = /You ask c2 to write x = (\d+)/.exec(log)?.[1];
-      assert.match(log, new RegExp(`c2 gets the answer to read x: ${value}`));
+      assert.match(log, new RegExp(`c2's read of x returns ${value}`));
       assert.match(log, /You ask c2 to write z = 7/);
 
       await button(form('Time'), 'Go there').press('Enter');

@@ -99,7 +99,7 @@ describe('the promises', () => {
       assert.equal(await panel.locator('.safety').getAttribute('aria-label'), 'Promises, 1 broken');
       const told = await panel.locator('.breach').innerText();
       assert.match(told, /Leader completeness broke at 2257 ms:/);
-      assert.match(told, /E leads term 3 without entry 9, term 2, which B committed in term 2\./, 'the two facts');
+      assert.match(told, /E leads term 3 without entry 9 \(term 2\), which B committed in term 2\./, 'the two facts');
       assert.match(told, /The promise: A committed entry is in the log of every leader of a later term\./, 'the rule');
       const [red, label, quiet] = await panel.evaluate((root) => {
         const probe = root.appendChild(document.createElement('i'));
@@ -170,7 +170,7 @@ describe('the promises', () => {
     await playToStop(plate);
     const spoken = () => plate.page.evaluate(() => window.spoken.filter((text) => text.includes('Leader completeness')));
     await until('it to be spoken', spoken, (all) => all.length > 0);
-    assert.deepEqual(await spoken(), ['The promise “Leader completeness” is broken: E leads term 3 without entry 9, term 2, which B committed in term 2.']);
+    assert.deepEqual(await spoken(), ['The promise “Leader completeness” is broken: E leads term 3 without entry 9 (term 2), which B committed in term 2.']);
     for (const way of ['back', 'back', 'back', 'on', 'on', 'on']) await plate.step(way);
     await plate.start();
     await plate.end();

@@ -145,10 +145,15 @@ fn describe_failure(facts: &Facts, predicate: &Predicate) -> String {
     let clause = match predicate {
         Predicate::All(operands) => operands.iter().find(fails).map(|operand| describe_failure(facts, operand)),
         Predicate::Figure { name, at_least, at_most } => facts.figure(name).and_then(|value| {
-            let above = at_most.filter(|max| value > i64::from(*max)).map(|max| ("above", max));
-            let (side, limit) = above.or(at_least.map(|min| ("below", min)))?;
-            Some(format!("“{name}” is {value}, {side} the limit of {limit}"))
+            let limit = match at_most.filter(|max| value > i64::from(*max)) {
+                Some(0) => "allows none".to_owned(),
+                Some(max) => format!("allows at most {max}"),
+                None => format!("needs at least {}", (*at_least)?),
+            };
+            Some(format!("{name}: {value}, but the promise {limit}"))
         }),
+        Predicate::Linearizable(true) => facts.history_failure(Level::Linearizable).map(str::to_owned),
+        Predicate::Consistent { model, holds: true } => facts.history_failure(*model).map(str::to_owned),
         _ => None,
     };
     clause.unwrap_or_else(|| facts.evaluate(predicate).description)

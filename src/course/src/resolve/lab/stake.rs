@@ -91,8 +91,9 @@ impl StakeResolver<'_> {
             .iter()
             .map(|(original, replacement)| (original.clone(), replacement.get_ref().clone()))
             .collect();
-        // A phrase must be replaced before any shorter phrase that it contains.
-        phrases.sort_by_key(|(original, _)| Reverse(original.len()));
+        // A phrase must be replaced before any shorter phrase that it contains, or that has placeholders for its words.
+        let literal_len = |phrase: &str| phrase.split(['{', '}']).step_by(2).map(str::len).sum::<usize>();
+        phrases.sort_by_key(|(original, _)| Reverse(literal_len(original)));
         phrases
     }
 

@@ -62,7 +62,7 @@ fn the_metrics_match_the_messages() {
         for (node, name) in metrics.nodes.iter().zip(&moment.scenario.nodes) {
             let events = moment.events_of(node.id).filter(|event| event.at < measured_until);
             let call_count = count(events.filter(|event| {
-                ["call", "another call", "health check"]
+                ["the call", "another call", "the health check"]
                     .iter()
                     .any(|kind| event.text.contains(&format!(" receives {kind}")))
             }));

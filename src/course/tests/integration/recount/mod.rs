@@ -94,8 +94,7 @@ fn is_action(event: &EventView, verb_stem: &str) -> bool {
 }
 
 fn is_wipe(event: &EventView) -> bool {
-    // Matches both "You empty" and "The lesson empties".
-    is_action(event, "empt")
+    is_action(event, "wipe")
 }
 
 /// Counts as `i64`, the type of a figure's value.

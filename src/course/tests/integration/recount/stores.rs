@@ -13,11 +13,11 @@ fn the_ledger_has_the_rows_that_the_database_has_kept() {
         let Some(key) = moment.run.op_history().iter().find_map(|record| record.op.key().map(str::to_owned)) else {
             return;
         };
-        let first_insert = moment.events.iter().find(|event| event.text.contains(" as row "));
+        let first_insert = moment.events.iter().find(|event| event.text.contains(" in row "));
         let Some(database) = first_insert.and_then(|event| event.process) else { return };
         let mut rows = Vec::new();
         for event in moment.events_of(database) {
-            if let Some(index) = number_after(&event.text, " as row ").filter(|_| !event.text.contains("promise")) {
+            if let Some(index) = number_after(&event.text, " in row ") {
                 rows.retain(|(earlier, _)| *earlier < index);
                 rows.push((index, event));
             }
@@ -26,7 +26,9 @@ fn the_ledger_has_the_rows_that_the_database_has_kept() {
         let last_kept_index = moment.run.view().nodes[database.index()].log.last_index;
         rows.retain(|(index, event)| {
             index.unsigned_abs() <= last_kept_index
-                && [' ', ':'].iter().any(|end| event.text.contains(&format!("'s {key}{end}")))
+                && [' ', ':']
+                    .iter()
+                    .any(|end| event.text.replace("'s write of ", "'s ").contains(&format!("'s {key}{end}")))
         });
         let query = ImpactQuery { payment_amounts_key: Some(key), ..ImpactQuery::default() };
         let ledger = moment.run.business_impact(&query).ledger;
@@ -62,7 +64,7 @@ fn a_region_shows_as_many_operations_as_it_has_served_or_learned() {
         for node in moment.run.view().nodes.iter().filter(|node| node.status != Status::Down) {
             let texts = || moment.events_since_wipe(node.id).map(|event| event.text.as_str());
             let served =
-                count(texts().filter(|text| text.ends_with(" by itself") || text.contains(" in order, as number ")));
+                count(texts().filter(|text| text.ends_with(" without agreement") || text.contains(" sequences ")));
             let updates = texts().filter(|text| text.contains(" learns of "));
             let learned: i64 = updates.map(|text| number_after(text, " learns of ").unwrap_or(1)).sum();
             assert_eq!(node.log.last_index.cast_signed(), served + learned, "{} in {}", node.name, moment.context);

@@ -63,7 +63,7 @@ fn a_browser_retries_up_to_its_limit() {
         let script = vec![(50, cut), (100, order(&scenario))];
         let run = run(scenario, script);
         let sent = run.events(Time::ZERO, run.end_time());
-        let sent = sent.iter().filter(|event| event.text.starts_with("Ann sends App request")).count();
+        let sent = sent.iter().filter(|event| event.text.starts_with("Ann sends App the request")).count();
         assert_eq!(sent, retries as usize + 1);
         assert_eq!(outcomes(&run), [Some(Outcome::Unknown)]);
     }
@@ -95,7 +95,7 @@ fn a_browser_that_finds_no_address_sends_nothing() {
     let script = vec![(100, order(&scenario)), (200, crash), (4_000, order(&scenario)), (6_000, order(&scenario))];
     let run = run(scenario, script);
     assert_eq!(outcomes(&run), [Some(Outcome::Written), Some(Outcome::Written), Some(Outcome::Refused)]);
-    assert!(has_event(&run, "Ann can't send cart + tea: it has no answer from DNS"));
+    assert!(has_event(&run, "Ann can't send cart + tea: there is no answer from DNS"));
 }
 
 #[test]

@@ -50,10 +50,10 @@ fn retries_without_keys_violate_at_most_once() {
 #[test]
 fn a_timeout_reported_as_a_failure_may_still_commit() {
     let lost = [(127, lose("result"))];
-    breaks(|rules| rules.report_timeout_as_failure = true, without_retries(), &lost, "Failed is not done");
+    breaks(|rules| rules.report_timeout_as_failure = true, without_retries(), &lost, "No effect after failure");
     // The commit may also come after the failure is reported.
     let stall = [(115, Action::Pause(target(DATABASE))), (900, Action::Resume(target(DATABASE)))];
-    breaks(|rules| rules.report_timeout_as_failure = true, without_retries(), &stall, "Failed is not done");
+    breaks(|rules| rules.report_timeout_as_failure = true, without_retries(), &stall, "No effect after failure");
 }
 
 #[test]
@@ -80,7 +80,7 @@ fn requests_that_share_a_variable_create_a_phantom_order() {
     };
     let script = || vec![(100, wants(3, "tea")), (105, wants(4, "salt"))];
     let shared = run(scenario.clone(), script());
-    assert_eq!(broken_invariants(&shared), ["No order from nowhere"]);
+    assert_eq!(broken_invariants(&shared), ["No phantom order"]);
     assert_eq!(rows(&shared), ["cart + salt", "cart + salt"]);
     let StandaloneConfig(config) = &mut scenario.protocol;
     config.broken_rules.requests_share_state = false;
@@ -114,5 +114,5 @@ fn every_order_that_was_acknowledged_outlasts_a_crash() {
     script.extend(crash);
     let run = run(scenario, script);
     assert_eq!((rows(&run), broken_invariants(&run)), (vec![TEA.to_owned()], Vec::<&str>::new()));
-    assert!(has_event(&run, "DB comes up for the second time, with what its disk holds"));
+    assert!(has_event(&run, "DB starts for the second time, and recovers from its disk"));
 }

@@ -23,7 +23,7 @@ fn requests_queue_for_a_connection_until_the_queue_is_full() {
         crowd(AppConfig { connection_pool_size: 2, pool_queue_capacity: 3, ..without_retries() }, 7);
     let run = run(scenario, script);
     assert_eq!((count(&run, &Outcome::Written), count(&run, &Outcome::Refused)), (5, 2));
-    assert!(has_event(&run, "App refuses c5's cart + tea: no connection is free, and 3 requests wait already"));
+    assert!(has_event(&run, "App refuses c5's cart + tea: no connection is free, and 3 requests are waiting already"));
     assert_eq!(rows(&run).len(), 5);
 }
 

@@ -45,7 +45,7 @@ fn why_leads_from_a_refusal_to_a_dependency_crash() {
         why,
         [
             "App refuses Ann's cart + tea: DNS has not answered for 500 ms",
-            "lookup from App is lost: DNS is down",
+            "The lookup from App is lost: DNS is down",
             "The lesson crashes DNS",
         ]
     );
@@ -64,7 +64,7 @@ fn why_leads_from_a_retry_to_the_message_that_was_lost() {
         [
             "Ann sends cart + tea to App for the second time: no answer came",
             "Ann has waited 300 ms for an answer",
-            "The lesson drops reply from App to Ann",
+            "The lesson drops the reply from App to Ann",
         ]
     );
 }

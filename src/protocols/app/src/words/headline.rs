@@ -41,13 +41,14 @@ impl Narrate for App {
             }
             Note::GivesUpOnDatabase { id, waited, reports_failure, .. } => {
                 let client = context.name(id.client);
-                let says = if *reports_failure { "that it failed" } else { "that it does not know" };
+                let says = if *reports_failure { "that the request failed" } else { "that the outcome is unknown" };
                 let silent = context.explain_no_response(event, who, database, Some(*waited));
                 Narration::client_impact(context.cause_effect_sentence(&silent, who, &format!("tells {client} {says}")))
             }
-            Note::AcksBeforeCommit { id, .. } => {
-                Narration::intermediate(format!("{me} tells {} that it is done before it is.", context.name(id.client)))
-            }
+            Note::AcksBeforeCommit { id, .. } => Narration::intermediate(format!(
+                "{me} reports success to {} before the commit.",
+                context.name(id.client)
+            )),
             Note::RepliesWithWrongResult { id } => Narration::turning_point(format!(
                 "{me} gives {} the answer to another request.",
                 context.name(id.client)
@@ -55,7 +56,7 @@ impl Narrate for App {
             Note::DeduplicatesRetry { id, .. } => {
                 let client = context.name(id.client);
                 Narration::turning_point(format!(
-                    "{me} knows the key of {client}'s request, so it doesn't repeat the work."
+                    "{me} recognises {client}'s idempotency key, so it doesn't repeat the work."
                 ))
             }
             _ => None,
@@ -113,8 +114,9 @@ fn refusal_reason(context: &Context<'_>, event: &Event<App>, who: ProcessId, why
     let why = match why {
         RefusalReason::QueueFull { .. } | RefusalReason::PoolTimeout { .. } => {
             match context.protocol.config.connection_pool_size {
-                1 => format!("The only connection of {} is in use", context.name(who)),
-                size => format!("All {size} connections of {} are in use", context.name(who)),
+                1 => format!("{}'s only connection is in use", context.name(who)),
+                2 => format!("Both of {}'s connections are in use", context.name(who)),
+                size => format!("All {size} of {}'s connections are in use", context.name(who)),
             }
         }
         RefusalReason::DependencyUnavailable(node) => return unavailable_reason(context, event, who, node),

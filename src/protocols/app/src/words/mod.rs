@@ -4,7 +4,8 @@ mod headline;
 
 use model::choice::choice_name;
 use model::client::QUEUED_REQUESTS_MAX;
-use model::words::{Describe, Names, count_with_noun, describe_admin, format_span_rounded, pluralize};
+use model::op::Op;
+use model::words::{Describe, Names, count_with_noun, describe_admin, format_span_rounded, pluralize, request_noun};
 use sim::{ProcessId, Protocol as _, Span};
 
 use super::invariants::Violation;
@@ -16,23 +17,24 @@ impl Describe for App {
     fn describe_note(names: &Names, who: ProcessId, note: &Note) -> String {
         let me = names.of(who);
         let name = |id: &ProcessId| names.of(*id);
+        let request = |client, op| describe_request(names, client, op);
         match note {
             Note::Booted { role: NodeRole::Database, boot_count: 1 } => format!("{me} opens an empty database"),
             Note::Booted { role: NodeRole::Database, boot_count } => {
-                format!("{me} comes up for the {} time, with what its disk holds", ordinal(*boot_count))
+                format!("{me} starts for the {} time, and recovers from its disk", ordinal(*boot_count))
             }
             Note::Booted { role: NodeRole::Dependency, .. } => format!("{me} is ready for requests"),
             Note::Booted { boot_count: 1, .. } => format!("{me} takes requests from now on"),
             Note::Booted { boot_count, .. } => {
-                format!("{me} comes up for the {} time: what it was about to do is forgotten", ordinal(*boot_count))
+                format!("{me} starts for the {} time, and has forgotten its unfinished requests", ordinal(*boot_count))
             }
             Note::DependencyTimesOut { dependency } => format!("{me} has no answer from {}", name(dependency)),
             Note::DependencyRecovers { dependency } => format!("{me} hears from {} again", name(dependency)),
             Note::RetriesRequest { op, attempt, service, reason, .. } => {
                 let why = match reason {
                     RetryReason::NoReply => "no answer came",
-                    RetryReason::FailureReply => "it was told that it failed",
-                    RetryReason::UnknownOutcome => "nobody knows what came of it",
+                    RetryReason::FailureReply => "the last try failed",
+                    RetryReason::UnknownOutcome => "the last try's outcome is unknown",
                 };
                 format!("{me} sends {op} to {} for the {} time: {why}", name(service), ordinal(u64::from(*attempt)))
             }
@@ -43,16 +45,21 @@ impl Describe for App {
                 format!("{me} hears that nobody knows whether {op} was done{}", tries_left(*attempts_left))
             }
             Note::BlockedByDependency { op, dependency } => {
-                format!("{me} can't send {op}: it has no answer from {}", name(dependency))
+                format!("{me} can't send {op}: there is no answer from {}", name(dependency))
             }
-            Note::ClientQueueFull { op } => format!("{me} drops {op}: {QUEUED_REQUESTS_MAX} operations wait already"),
+            Note::ClientQueueFull { op } => {
+                format!("{me} drops {op}: {QUEUED_REQUESTS_MAX} operations are already waiting")
+            }
             Note::AcquiresConnection { id, op, in_use, pool_size } => {
                 let pool_size = count_with_noun(u64::from(*pool_size), "connection");
-                format!("{me} takes {}'s {op}: {in_use} of {pool_size} in use", name(&id.client))
+                format!("{me} takes {}: {in_use} of {pool_size} in use", request(id.client, op))
             }
             Note::QueuesRequest { id, op, queue_len } => {
-                let verb = if *queue_len == 1 { "waits" } else { "wait" };
-                format!("{me} lets {}'s {op} wait: no connection is free, {queue_len} {verb}", name(&id.client))
+                format!(
+                    "{me} queues {}: no connection is free, and {}",
+                    request(id.client, op),
+                    requests_waiting(*queue_len)
+                )
             }
             Note::RefusesRequest { id, op, why } => {
                 let why = match why {
@@ -68,36 +75,38 @@ impl Describe for App {
                         format!("{} has not answered for {}", name(node), format_span_rounded(*waited))
                     }
                 };
-                format!("{me} refuses {}'s {op}: {why}", name(&id.client))
+                format!("{me} refuses {}: {why}", request(id.client, op))
             }
             Note::RetriesStatement { id, op, waited } => {
-                let (client, waited) = (name(&id.client), format_span_rounded(*waited));
-                format!("{me} sends {client}'s {op} again: the database has not answered for {waited}")
+                let (request, waited) = (request(id.client, op), format_span_rounded(*waited));
+                format!("{me} sends {request} again: the database has not answered for {waited}")
             }
             Note::GivesUpOnDatabase { id, op, waited, reports_failure: false } => format!(
-                "{me} gives up on {}'s {op}: the database has not answered for {}, so it does not know what came of it",
-                name(&id.client),
+                "{me} gives up on {}: the database has not answered for {}, so the outcome is unknown",
+                request(id.client, op),
                 format_span_rounded(*waited)
             ),
             Note::GivesUpOnDatabase { id, op, waited, reports_failure: true } => format!(
-                "{me} calls {}'s {op} failed: the database has not answered for {}",
-                name(&id.client),
+                "{me} reports {} as failed: the database has not answered for {}",
+                request(id.client, op),
                 format_span_rounded(*waited)
             ),
             Note::AcksBeforeCommit { id, op } => {
                 format!("{me} tells {} that {op} is done, before the database has committed it", name(&id.client))
             }
             Note::RepliesWithWrongResult { id } => {
-                format!("{me} takes another request's answer for {}'s", name(&id.client))
+                format!("{me} mistakes another request's answer for {}'s", name(&id.client))
             }
-            Note::WritesRow { index, op, id, .. } => format!("{me} writes {}'s {op} as row {index}", name(&id.client)),
+            Note::WritesRow { index, op, id, .. } => format!("{me} stores {} in row {index}", request(id.client, op)),
             Note::CommitsRow { index, .. } => format!("{me} commits row {index}"),
             Note::DeduplicatesRetry { id, op } => {
-                let client = name(&id.client);
-                format!("{me} knows the key of {client}'s {op}: it answers as the first time, and does nothing again")
+                format!(
+                    "{me} recognises the idempotency key of {}, so it only repeats its first answer",
+                    request(id.client, op)
+                )
             }
             Note::RefusesAdminOp { admin } => {
-                format!("{me} does not {}: nobody asks for that here", describe_admin(names, admin))
+                format!("{me} does not {}: this system doesn't support that", describe_admin(names, admin))
             }
         }
     }
@@ -123,11 +132,11 @@ impl Describe for App {
         let (me, after) = (names.of(who), format_span_rounded(after));
         match timer {
             Timer::CommitDue => format!("{me} has worked on a statement for {after}"),
-            Timer::EarliestTimeout => format!("{me} has waited long enough"),
-            Timer::PollDependency(node) => format!("{me} asks {} again, {after} after it did so last", names.of(node)),
+            Timer::EarliestTimeout => format!("{me}'s earliest timeout expires"),
+            Timer::PollDependency(node) => format!("{me} asks {} again, {after} after the last time", names.of(node)),
             Timer::NextOp => format!("{me}'s next operation is due"),
             Timer::Retry => format!("{me} has waited {after} for an answer"),
-            Timer::OpTimeout => format!("{me}'s patience ends after {after}"),
+            Timer::OpTimeout => format!("{me}'s request times out after {after}"),
         }
     }
 
@@ -135,27 +144,32 @@ impl Describe for App {
         let name = |id: &ProcessId| names.of(*id);
         match violation {
             Violation::OrderLost { client, op } => {
-                format!("{} was told that {op} is done, and the database does not have it", name(client))
+                format!("{} was told that {op} is done, but the database does not have it", name(client))
             }
-            Violation::DuplicateOrder { client, op, first_row, second_row } => {
-                format!("{}'s {op} is in the database twice, as row {first_row} and as row {second_row}", name(client))
+            Violation::DuplicateOrder { client, op, .. } => {
+                format!("the database has applied {} twice", describe_request(names, *client, op))
             }
-            Violation::FailedOrderCommitted { service, client, op, row_index } => {
-                let (service, client) = (name(service), name(client));
-                format!("{service} said that {client}'s {op} failed, and the database has it as row {row_index}")
+            Violation::FailedOrderCommitted { service, client, op, .. } => {
+                let request = describe_request(names, *client, op);
+                format!("{} said that {request} failed, but the database has applied it", name(service))
             }
             Violation::PhantomOrder { client, op, row_index } => {
-                format!("row {row_index} says that {} asked for {op}, which it did not", name(client))
+                format!("row {row_index} says that {} asked for {op}, but there was no such request", name(client))
             }
             Violation::PoolExceeded { service, in_use, pool_size } => {
                 format!(
-                    "{} uses {}, and may use {pool_size}",
+                    "{} uses {}, but may use only {pool_size}",
                     name(service),
                     count_with_noun(u64::from(*in_use), "connection")
                 )
             }
         }
     }
+}
+
+/// `c1's write of x = 7`.
+fn describe_request(names: &Names, client: ProcessId, op: &Op) -> String {
+    format!("{}'s {}", names.of(client), request_noun(op))
 }
 
 /// `, and has no try left` or `, and has 2 tries left`.
@@ -168,7 +182,7 @@ fn tries_left(left: u32) -> String {
 }
 
 fn requests_waiting(waiting: u32) -> String {
-    pluralize(waiting.into(), "request waits", "requests wait")
+    pluralize(waiting.into(), "request is waiting", "requests are waiting")
 }
 
 /// `first`, `second`, `11th`.

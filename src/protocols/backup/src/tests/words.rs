@@ -182,5 +182,8 @@ fn every_violation_names_its_invariant_and_evidence() {
     }
     assert_eq!(Backup::INVARIANTS.len(), Invariant::ALL.len());
     let facts = Backup::describe_violation(&names(), &violations[0]);
-    assert_eq!(facts, "A acknowledged entry 7 of epoch 1 to c1, and B, primary of epoch 2, does not have it");
+    assert_eq!(
+        facts,
+        "A acknowledged c1's write (entry 7 of epoch 1), but B, the primary of epoch 2, does not have it"
+    );
 }

@@ -18,6 +18,9 @@ impl Narrate for Backup {
                 Narration::intermediate(scene.cause_effect_sentence(&why, who, "looks for a new primary"))
             }
             Note::PromotesServer { server: next, .. } => narrate_promotion(scene, event, who, *next),
+            Note::AwaitsMoreLogPositions { received: 0, .. } => Narration::turning_point(format!(
+                "No eligible server has answered {me}, so nobody becomes primary yet."
+            )),
             Note::AwaitsMoreLogPositions { received, required } => {
                 let have = if *received == 1 { "has" } else { "have" };
                 Narration::turning_point(format!(
@@ -36,7 +39,7 @@ impl Narrate for Backup {
             // A late message can come from a server that is primary in the current epoch too.
             Note::RejectsStalePrimary { primary, current_epoch, .. } if !has_reached(*primary, *current_epoch) => {
                 Narration::intermediate(format!(
-                    "{} is no longer primary, so {me} refuses what it sends.",
+                    "{} is no longer primary, so {me} rejects its messages.",
                     name(primary)
                 ))
             }
@@ -48,7 +51,7 @@ impl Narrate for Backup {
                 name(primary)
             )),
             Note::DegradesToAsync => {
-                Narration::turning_point(format!("No backup has answered for too long, so {me} continues without."))
+                Narration::turning_point(format!("No backup has answered for too long, so {me} continues alone."))
             }
             Note::ResumesSemiSync { backup } => {
                 Narration::turning_point(format!("{} has caught up, so {me} waits for backups again.", name(backup)))

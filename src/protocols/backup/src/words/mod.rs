@@ -18,10 +18,10 @@ impl Describe for Backup {
         match note {
             Note::BecomesPrimary { epoch, was_primary: false, .. } => format!("{me} becomes primary of epoch {epoch}"),
             Note::BecomesPrimary { epoch, was_primary: true, .. } => {
-                format!("{me} is primary of epoch {epoch}, as its disk says")
+                format!("{me} is primary of epoch {epoch}, according to its disk")
             }
             Note::AppendsNoOp { index, epoch } => {
-                format!("{me} begins epoch {epoch} with entry {index}, which holds nothing")
+                format!("{me} begins epoch {epoch} with a no-op as entry {index}")
             }
             Note::AdoptsInSyncSet { epoch, in_sync: members } => {
                 format!("{me} stays primary in epoch {epoch}: {}", in_sync(names, *members))
@@ -37,13 +37,16 @@ impl Describe for Backup {
             }
             Note::EntersFailoverEpoch { epoch, from_epoch, learned_from: by } => {
                 let by = name(by);
-                format!("{me} takes nothing of epoch {from_epoch} any more: it hears of epoch {epoch} from {by}")
+                format!("{me} stops accepting entries of epoch {from_epoch}: it hears of epoch {epoch} from {by}")
             }
             Note::RejectsStalePrimary { primary, epoch, current_epoch } => {
-                format!("{me} refuses what {} sends in epoch {epoch}: it knows of epoch {current_epoch}", name(primary))
+                format!(
+                    "{me} rejects {}'s messages from epoch {epoch}: it knows of epoch {current_epoch}",
+                    name(primary)
+                )
             }
             Note::AppendsOperation { index, epoch, op, .. } => {
-                format!("{me} takes in {op} as entry {index}, epoch {epoch}")
+                format!("{me} appends {op} as entry {index}, epoch {epoch}")
             }
             Note::StoresEntries { primary, first_index: first, last_position: last } => {
                 let of = if *first == last.index { "" } else { "the last of " };
@@ -66,7 +69,7 @@ impl Describe for Backup {
                 let (primary, LogPosition { index, epoch }) = (name(primary), prev);
                 let why = conflict_epoch.map(|own| format!("its entry {index} is of epoch {own}, not {epoch}"));
                 let why = why.unwrap_or_else(|| format!("it has no entry {index}"));
-                format!("{me} refuses what {primary} sends: {why}")
+                format!("{me} rejects {primary}'s entries: {why}")
             }
             Note::CommitsEntries { first_index, last_index, copies: Some(copies), server_count: servers } => {
                 let verb = if *copies == 1 { "has" } else { "have" };
@@ -85,12 +88,14 @@ impl Describe for Backup {
                 format!("{me} holds {}'s read: it does not know yet what is committed", name(&id.client))
             }
             Note::ServesRead { id, applied_index: 0 } => {
-                format!("{me} answers {}'s read with nothing applied", name(&id.client))
+                format!("{me} answers {}'s read before it has applied any entry", name(&id.client))
             }
             Note::ServesRead { id, applied_index: through } => {
-                format!("{me} answers {}'s read with what it has applied, up to entry {through}", name(&id.client))
+                format!("{me} answers {}'s read as of log entry {through}", name(&id.client))
             }
-            Note::AnswersDuplicateOp { id } => format!("{me} answers {} again: this was done before", name(&id.client)),
+            Note::AnswersDuplicateOp { id } => {
+                format!("{me} recognises {}'s retry as a duplicate, and repeats its answer", name(&id.client))
+            }
             Note::RedirectsClient { id, primary: Some(primary) } => {
                 format!("{me} turns {} away: {} is primary", name(&id.client), name(primary))
             }
@@ -98,7 +103,7 @@ impl Describe for Backup {
                 format!("{me} turns {} away: it knows no primary", name(&id.client))
             }
             Note::RefusesAdminRequest { admin } => {
-                format!("{me} does not {}: nobody asks for that here", describe_admin(names, admin))
+                format!("{me} does not {}: this system doesn't support that", describe_admin(names, admin))
             }
             Note::MonitorBoots { primary, epoch } => {
                 format!("{me} watches {}, the primary of epoch {epoch}", name(primary))
@@ -110,12 +115,12 @@ impl Describe for Backup {
                 format!("{me} looks for a primary of epoch {epoch}")
             }
             Note::ReceivesLogPosition { from, last_position, resyncing } => {
-                let resyncing = if *resyncing { ", and is not copied whole" } else { "" };
+                let resyncing = if *resyncing { ", and is still being copied" } else { "" };
                 format!("{me} hears that {}'s log {}{resyncing}", name(from), log_end(*last_position))
             }
             Note::AwaitsMoreLogPositions { received: heard, required: needs } => {
                 format!(
-                    "{me} promotes nobody: it has heard from {heard} who count and needs {needs}, to miss no acknowledged write"
+                    "{me} promotes nobody: to be sure of every acknowledged write, it has to hear from {needs} of the servers, but has heard from {heard}"
                 )
             }
             Note::PromotesServer { server: who, epoch, last_position, responders } => {
@@ -127,15 +132,17 @@ impl Describe for Backup {
                 format!("{me} keeps {} as primary in epoch {epoch}: {}", name(primary), in_sync(names, *members))
             }
             Note::ClientSwitchesServer { server, after_timeout: true, .. } => {
-                format!("{me} has no answer and asks {}", name(server))
+                format!("{me} gets no answer, and tries {}", name(server))
             }
             Note::ClientSwitchesServer { server, after_timeout: false, .. } => {
-                format!("{me} is sent on and asks {}", name(server))
+                format!("{me} is redirected to {}", name(server))
             }
             Note::ClientIgnoresStaleServer { server, epoch, latest_epoch } => {
-                format!("{me} does not heed {} in epoch {epoch}: it knows of epoch {latest_epoch}", name(server))
+                format!("{me} ignores {}'s answer from epoch {epoch}: it knows of epoch {latest_epoch}", name(server))
             }
-            Note::ClientQueueFull { op } => format!("{me} drops {op}: {QUEUED_REQUESTS_MAX} operations wait already"),
+            Note::ClientQueueFull { op } => {
+                format!("{me} drops {op}: {QUEUED_REQUESTS_MAX} operations are already waiting")
+            }
         }
     }
 
@@ -166,7 +173,7 @@ impl Describe for Backup {
         let (me, after) = (names.of(who), format_span_rounded(after));
         match timer {
             Timer::Heartbeat => format!("{me}'s next heartbeat is due, {after} after the last"),
-            Timer::ShipEntries => format!("{me} ships what is new, {after} after it did so last"),
+            Timer::ShipEntries => format!("{me} ships what is new, {after} after the last time"),
             Timer::SemiSyncTimeout => format!("{me} has waited {after} for a backup"),
             Timer::FailoverTimeout => {
                 format!("{me}'s failover timer runs out: it has heard nothing from the primary for {after}")
@@ -174,7 +181,7 @@ impl Describe for Backup {
             Timer::LogPositionQueryTimeout => format!("{me} has waited {after} for answers"),
             Timer::NextClientOp => format!("{me}'s next write is due"),
             Timer::ClientRetry => format!("{me} has waited {after} for an answer"),
-            Timer::ClientOpTimeout => format!("{me}'s patience ends after {after}"),
+            Timer::ClientOpTimeout => format!("{me}'s request times out after {after}"),
         }
     }
 
@@ -185,7 +192,7 @@ impl Describe for Backup {
                 let (by, client, primary) = (name(by), name(client), name(primary));
                 let lost = format!("entry {} of epoch {}", missing_entry.index, missing_entry.epoch);
                 format!(
-                    "{by} acknowledged {lost} to {client}, and {primary}, primary of epoch {epoch}, does not have it"
+                    "{by} acknowledged {client}'s write ({lost}), but {primary}, the primary of epoch {epoch}, does not have it"
                 )
             }
             Violation::AckedWithTooFewCopies { acked_by, position, missing_on } => {
@@ -198,7 +205,7 @@ impl Describe for Backup {
             }
             Violation::LogMatchingBroken { position: LogPosition { index, epoch }, first, second } => {
                 let (first, second) = (name(first), name(second));
-                format!("{first} and {second} both have entry {index} of epoch {epoch}, and differ up to it")
+                format!("{first} and {second} both have entry {index} of epoch {epoch}, but differ up to it")
             }
             Violation::OpAppendedTwice { primary, client, first_index, second_index } => {
                 let (primary, client) = (name(primary), name(client));

@@ -492,8 +492,8 @@ fn a_lost_later_write_is_explained_by_both_writes_and_the_wrong_clock() {
     let broken = run.view().invariants[0].violation.clone().expect("the later write lost");
     let steps: Vec<String> = run.cause_chain(broken.event).into_iter().map(|step| step.event.text).collect();
     let [violation, later, earlier, clock] = &steps[..] else { panic!("{steps:#?}") };
-    assert!(violation.starts_with("The promise “Causality” is broken: at A, A's x = new, stamp"), "{violation}");
-    assert!(later.starts_with("A takes in x = new and stamps it"), "{later}");
-    assert!(earlier.starts_with("A takes in x = old and stamps it"), "{earlier}");
+    assert!(violation.starts_with("The promise “Causality” is broken: at A, A's x = new (stamp"), "{violation}");
+    assert!(later.starts_with("A accepts x = new and stamps it"), "{later}");
+    assert!(earlier.starts_with("A accepts x = old and stamps it"), "{earlier}");
     assert_eq!(clock, "You set A's clock back by 200 ms");
 }

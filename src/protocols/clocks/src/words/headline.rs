@@ -40,7 +40,7 @@ impl Narrate for Clocks {
                 format!("{} keeps the earlier of two writes.", name(replica)),
             ]),
             Violation::StampNotIncreasing { process, .. } => {
-                format!("{} gives something that happened later no higher stamp.", name(process))
+                format!("{} gives a later event a stamp that isn't higher.", name(process))
             }
             Violation::VectorOrderNotCausal { lower, higher } => first_fitting_text([
                 format!(
@@ -71,8 +71,8 @@ fn narrate_resolution(me: &str, resolution: &WriteResolution) -> Option<Narratio
     let (came, other) = (came.describe_write(), other.describe_write());
     if resolution.kept_versions.iter().any(|held| held.write_id() == resolution.incoming_version.write_id()) {
         return Narration::turning_point(first_fitting_text([
-            format!("{came} and {other} knew nothing of each other, so {me} keeps both."),
-            format!("Two writes knew nothing of each other, so {me} keeps both."),
+            format!("{came} and {other} are concurrent, so {me} keeps both."),
+            format!("Two writes are concurrent, so {me} keeps both."),
         ]));
     }
     let winner = resolution.winner()?;

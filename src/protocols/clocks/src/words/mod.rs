@@ -22,43 +22,46 @@ impl Describe for Clocks {
         match note {
             Note::Booted { restored_stamp: None } => format!("{me} takes reads and writes"),
             Note::Booted { restored_stamp: Some(stamp) } => {
-                format!("{me} takes reads and writes again; its clock continues from {stamp}")
+                format!("{me} takes reads and writes again; its clock continues from {}", spoken_stamp(stamp))
             }
             Note::RecoveryStarted => {
                 format!("{me}'s disk is empty: it asks all others what they know before it takes any writes")
             }
-            Note::ClockAdvancedOnReceive(stamp) => format!("{me}'s clock is at {stamp}"),
+            Note::ClockAdvancedOnReceive(stamp) => format!("{me}'s clock is at {}", spoken_stamp(stamp)),
             Note::WriteAccepted { version, op } => {
                 let what = version.describe_write();
                 let asked = if what == op.to_string() { String::new() } else { format!(" for {op}") };
-                format!("{me} takes in {what}{asked} and stamps it {}", version.stamp)
+                format!("{me} accepts {what}{asked} and stamps it {}", spoken_stamp(&version.stamp))
             }
             Note::VersionsReconciled(resolution) => describe_resolution(names, who, resolution),
             Note::WritesResent { to, count: writes } => {
-                let writes = count_with_noun(u64::from(*writes), "write");
-                format!("{me} sends {} {writes} again that it has not confirmed", name(to))
+                let writes = count_with_noun(u64::from(*writes), "unconfirmed write");
+                format!("{me} resends {writes} to {}", name(to))
             }
             Note::StampTooFarAhead { from, ahead_by: ahead, max_ahead: bound } => {
-                let (from, ahead) = (name(from), format_span_rounded(*ahead));
-                format!(
-                    "{me} does not heed {from}: the stamp is {ahead} ahead of its own clock, and the bound is {bound}"
-                )
+                let (from, [ahead, bound]) = (name(from), [*ahead, *bound].map(format_span_rounded));
+                format!("{me} ignores {from}: the stamp is {ahead} ahead of its own clock, but the limit is {bound}")
             }
             Note::WaitingForWallClock { ahead_by, max_ahead } => format!(
-                "{me} stamps nothing: its own clock is {} behind its latest stamp, and the bound is {max_ahead}",
-                format_span_rounded(*ahead_by)
+                "{me} stamps nothing: its own clock is {} behind its latest stamp, but the limit is {}",
+                format_span_rounded(*ahead_by),
+                format_span_rounded(*max_ahead)
             ),
-            Note::RetryDeduplicated { id } => format!("{me} answers {} again: this was done before", name(&id.client)),
+            Note::RetryDeduplicated { id } => {
+                format!("{me} recognises {}'s retry as a duplicate, and repeats its answer", name(&id.client))
+            }
             Note::AdminCommandRefused { command } => {
-                format!("{me} does not {}: nobody asks for that here", describe_admin(names, command))
+                format!("{me} does not {}: this system doesn't support that", describe_admin(names, command))
             }
             Note::ClientSwitchedServer { server, after_timeout: true, .. } => {
-                format!("{me} has no answer and asks {}", name(server))
+                format!("{me} gets no answer, and tries {}", name(server))
             }
             Note::ClientSwitchedServer { server, after_timeout: false, .. } => {
-                format!("{me} is sent on and asks {}", name(server))
+                format!("{me} is redirected to {}", name(server))
             }
-            Note::ClientQueueFull { op } => format!("{me} drops {op}: {QUEUED_REQUESTS_MAX} operations wait already"),
+            Note::ClientQueueFull { op } => {
+                format!("{me} drops {op}: {QUEUED_REQUESTS_MAX} operations are already waiting")
+            }
         }
     }
 
@@ -83,7 +86,7 @@ impl Describe for Clocks {
             Timer::ResendWrites => format!("{me} has waited {after} for confirmation"),
             Timer::ClientNextOp => format!("{me}'s next write is due"),
             Timer::ClientRetry => format!("{me} has waited {after} for an answer"),
-            Timer::ClientGiveUp => format!("{me}'s patience ends after {after}"),
+            Timer::ClientGiveUp => format!("{me}'s request times out after {after}"),
         }
     }
 
@@ -97,10 +100,11 @@ impl Describe for Clocks {
             Violation::StampNotIncreasing { process, earlier_process, earlier, later }
                 if process == earlier_process =>
             {
-                let earlier = if earlier == later { "the same".to_owned() } else { earlier.to_string() };
-                format!("{} has stamp {later}, and had {earlier} before", name(process))
+                let earlier = if earlier == later { "the same".to_owned() } else { spoken_stamp(earlier) };
+                format!("{} has stamp {}, but had {earlier} before", name(process), spoken_stamp(later))
             }
             Violation::StampNotIncreasing { process, earlier_process, earlier, later } => {
+                let [earlier, later] = [earlier, later].map(spoken_stamp);
                 format!(
                     "{} has stamp {later} when it receives what {} sent with {earlier}",
                     name(process),
@@ -108,26 +112,32 @@ impl Describe for Clocks {
                 )
             }
             Violation::VectorOrderNotCausal { lower, higher } => {
-                format!("{} is lower than {}, and did not happen before it", of(lower), of(higher))
+                format!("{} is lower than {}, but did not happen before it", of(lower), of(higher))
             }
             Violation::ConcurrentWriteLost { replica, lost, kept } => {
-                format!("at {}, {} is gone for {}, which did not happen after it", name(replica), of(lost), of(kept))
+                format!(
+                    "at {}, {} is overwritten by {}, which did not happen after it",
+                    name(replica),
+                    of(lost),
+                    of(kept)
+                )
             }
             Violation::HybridStampDrifted { process, stamp, wall_clock_us } => {
                 format!(
-                    "{} makes stamp {stamp} when its wall clock shows {}",
+                    "{}'s stamp is {}, but its wall clock shows {}",
                     name(process),
-                    Stamp::Wall(*wall_clock_us)
+                    spoken_stamp(stamp),
+                    format_reading(*wall_clock_us)
                 )
             }
             Violation::ReplicasDiverged { first, second, key } => {
-                format!("{} and {} have taken in the same writes, and differ in {key}", name(first), name(second))
+                format!("{} and {} have received the same writes, but differ on {key}", name(first), name(second))
             }
         }
     }
 }
 
-/// Formats a stamp for a picture: `1211 ms`, `7`, `[2,0,1]`, `1211 ms, count 3`.
+/// Formats a stamp as pictures and sentences have it: `1211 ms`, `7`, `[2,0,1]`, `1211 ms, count 3`.
 pub(crate) fn spoken_stamp(stamp: &Stamp) -> String {
     match *stamp {
         Stamp::Wall(us) if us != NO_TIME => format_reading(us),
@@ -143,9 +153,9 @@ pub(crate) fn stamp_caption(stamp: &Stamp) -> String {
     [if stamp.tracks_causality() { "" } else { "at " }, &spoken_stamp(stamp)].concat()
 }
 
-/// Formats a write as `x = 7, stamp 12`.
+/// Formats a write as `x = 7 (stamp 12)`.
 pub(crate) fn stamped(version: &Version) -> String {
-    format!("{}, stamp {}", version.describe_write(), version.stamp)
+    format!("{} (stamp {})", version.describe_write(), spoken_stamp(&version.stamp))
 }
 
 /// Like [`stamped`], but names the origin unless it is `who`.
@@ -179,9 +189,9 @@ fn describe_resolution(names: &Names, who: ProcessId, resolution: &WriteResoluti
         None => format!("{} came first, and neither stamp is lower", stamped(winner)),
         Some(Ordering::Equal) if winner.origin_replica != incoming.origin_replica => {
             let (first, second) = (names.of(incoming.origin_replica), names.of(winner.origin_replica));
-            format!("{} has the same, and {second} comes after {first}", stamped(winner))
+            format!("{} has the same stamp, and {second} comes after {first}", stamped(winner))
         }
-        Some(_) => format!("{} is higher", stamped(winner)),
+        Some(_) => format!("{} has the higher stamp", stamped(winner)),
     };
     format!("{me} drops {what}: {why}")
 }

@@ -87,7 +87,11 @@ impl Narrate for Consumers {
         Some(match (lost_orders(system, world).len(), lag) {
             (0, 0) if all == 0 => "The topic is empty, so the group's lag is 0.".to_owned(),
             (0, 0) => "The group has committed every record, so its lag is 0.".to_owned(),
-            (0, _) => format!("The group has committed {} of {all}, so its lag is {lag}.", all - lag),
+            (0, _) => format!(
+                "The group has committed {} of {}, so its lag is {lag}.",
+                all - lag,
+                count_with_noun(all.into(), "record")
+            ),
             (1, _) => format!("The group's lag is {lag}, but one order is lost."),
             (lost, _) => format!("The group's lag is {lag}, but {lost} orders are lost."),
         })

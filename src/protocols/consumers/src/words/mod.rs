@@ -25,13 +25,13 @@ impl Describe for Consumers {
                 format!("starts generation {generation} with {}", count_with_noun((*member_count).into(), "consumer"))
             }
             Note::OffsetsCommitted { by, offsets } => {
-                format!("commits {} for {}", describe_offsets(offsets), names.of(*by))
+                format!("commits {} for {}", describe_positions(offsets), names.of(*by))
             }
             Note::CommitRejected { by, generation } => {
                 format!("rejects a commit: {} is no longer a member in generation {generation}", names.of(*by))
             }
             Note::Assigned(offsets) if offsets.is_empty() => "gets no partition".to_owned(),
-            Note::Assigned(offsets) => format!("starts reading {}", describe_offsets(offsets)),
+            Note::Assigned(offsets) => format!("starts reading {}", describe_positions(offsets)),
             Note::Polled { partition, first, count } => {
                 format!(
                     "polls {} from P{partition}, starting at offset {first}",
@@ -104,6 +104,11 @@ impl Describe for Consumers {
 /// Describes partitions with their offsets: `P0 at 10 and P2 at 4`.
 pub(crate) fn describe_offsets(offsets: &[(u8, u32)]) -> String {
     join_with_and(&offsets.iter().map(|(partition, offset)| format!("P{partition} at {offset}")).collect::<Vec<_>>())
+}
+
+/// Like [`describe_offsets`], for a sentence: `P0 at offset 10`.
+fn describe_positions(offsets: &[(u8, u32)]) -> String {
+    describe_offsets(offsets).replace(" at ", " at offset ")
 }
 
 fn describe_reason(names: &Names, reason: RebalanceReason) -> String {

@@ -57,15 +57,15 @@ struct Observed {
 model::invariants! {
     ReplicasAgree: "Same order", "Servers that have applied the same entries hold the same keys and sessions";
     OneLockHolder: "One holder", "In the log's order, at most one session holds the lock";
-    FencingTokensIncrease: "Numbers grow",
-        "A lock's number is higher than all that were given out before it was asked for";
+    FencingTokensIncrease: "Increasing tokens",
+        "A fencing token is higher than all that were issued before the lock was requested";
     /// A client gets a watch event before it sees newer data (Programmer's Guide, "ZooKeeper Watches").
-    WatchEventBeforeData: "Notice first",
+    WatchEventBeforeData: "Watch event first",
         "A client is told of a change to a key that it watches before it sees anything newer";
-    MonotonicReads: "Never back", "A client never sees an older state than it has seen, and its notices come in order";
-    NoStaleTokenWrites: "Fencing", "The book accepts no write with a lower lock number than it has seen";
-    BalanceMatchesPayouts: "Book and till", "The balance has gone down by exactly what was paid out";
-    Durability: "Durability", "Whoever leads has every entry that was committed";
+    MonotonicReads: "Monotonic reads", "A client never sees an older state than it has seen, and its watch events come in order";
+    NoStaleTokenWrites: "Fencing", "The book accepts no write with a lower fencing token than it has seen";
+    BalanceMatchesPayouts: "No lost payout", "The balance has gone down by exactly what was paid out";
+    Durability: "Durability", "The leader has every entry that was committed";
 }
 
 impl Invariant {

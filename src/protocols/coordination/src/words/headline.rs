@@ -115,10 +115,10 @@ impl Narrate for Coordination {
             }
             Invariant::Durability => format!("{who} leads, but it lacks entries that were committed."),
             Invariant::BalanceMatchesPayouts if violation.process == context.protocol.layout.ledger_id() => {
-                format!("{who} has lost writes: {against} is paid out, {has} is booked.")
+                format!("{who} has lost writes: {against} is paid out, but {has} is booked.")
             }
             Invariant::BalanceMatchesPayouts => {
-                format!("{who} overwrites a newer balance: {against} is paid out, {has} is booked.")
+                format!("{who} overwrites a newer balance: {against} is paid out, but {has} is booked.")
             }
         }
     }

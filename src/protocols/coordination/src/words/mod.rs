@@ -38,7 +38,7 @@ impl Describe for Coordination {
             Note::SwitchedServer { from, to } => format!("has no answer from {} and moves to {}", name(from), name(to)),
             Note::WatchFired(change) => format!("gets a watch event: {} has changed", change.key),
             Note::SessionExpired => "learns that its session has ended".to_owned(),
-            Note::ClientQueueFull => format!("drops an operation: {QUEUED_REQUESTS_MAX} wait already"),
+            Note::ClientQueueFull => format!("drops an operation: {QUEUED_REQUESTS_MAX} are already waiting"),
             Note::CashierAbortedCriticalSection(true) => "stops work: its session has ended".to_owned(),
             Note::CashierAbortedCriticalSection(false) => "stops work: its session is about to end".to_owned(),
             Note::WaitingForLock(number) => format!("waits for the lock with sequence number {number}"),
@@ -83,10 +83,10 @@ impl Describe for Coordination {
             Timer::Raft(_) => format!("{me}'s heartbeat is due"),
             Timer::SessionExpiry => format!("{me} checks whether a session has run out"),
             Timer::ServerReplyTimeout => format!("{me} has waited {after} for its server"),
-            Timer::NextCashierStep => format!("{me} goes on with its program after {after}"),
+            Timer::NextCashierStep => format!("{me} continues after {after}"),
             Timer::ShopRedeployDone => format!("{me}'s release is done after {after}"),
             Timer::PriceRollbackDue => format!("{me}'s alarm goes off after {after}"),
-            Timer::OpTimeout => format!("{me}'s patience ends after {after}"),
+            Timer::OpTimeout => format!("{me}'s request times out after {after}"),
             Timer::SessionPing | Timer::PollPrice | Timer::NextSale | Timer::NextRolloutStage | Timer::NextOp => {
                 format!("{me}'s next {} is due", Self::timer_name(timer))
             }

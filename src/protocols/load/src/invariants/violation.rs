@@ -16,7 +16,7 @@ model::invariants! {
     RetriesWithinBudget: "Retry budget", "Nothing is tried again without a token to pay for it",
         violated by RetryBudgetOverdrawn;
     RequestEndsOnce: "One answer", "A request ends once", violated by RequestEndedTwice;
-    KeysRoutedToReplicas: "One home", "A key is only asked for at the nodes that the current map names for it",
+    KeysRoutedToReplicas: "Key routing", "A key is only asked for at the nodes that the current map names for it",
         violated by KeyMisrouted;
     EjectionLimit: "Removal limit", "A health checker never removes more nodes than it may, and never all",
         violated by EjectionLimitExceeded;

@@ -28,10 +28,10 @@ fn a_pause_is_reported_by_state_changes_not_per_request() {
     for words in [
         "The lesson pauses N1",
         "N0's calls begin to fail: no answer comes in time",
-        "N0 has spent its retry budget: it does not try again",
+        "N0 has spent its retry budget, so it stops retrying",
         "N0's circuit breaker opens: 30 calls in a row failed",
-        "c1's calls begin to fail: the answer is an error",
-        "N1's queue is full: 10 wait there, and it refuses more",
+        "c1's calls begin to fail: they return errors",
+        "N1's queue is full: 10 requests are waiting, so it refuses new ones",
         "N0's circuit breaker closes: that call was answered",
         "c1's calls are answered again",
     ] {
@@ -75,8 +75,8 @@ fn a_full_inbox_drop_is_traced_to_the_pause() {
     scenario.script = vec![action_at(1_000, Action::Pause(node(0).into()))];
     let run = run(&scenario);
     let events = run.events(secs(4), secs(5));
-    let lost = events.iter().find(|event| event.text.ends_with("is lost: too much waits at N0 already")).unwrap();
+    let lost = events.iter().find(|event| event.text.ends_with("is lost: N0's inbox is full")).unwrap();
     assert_eq!(run.cause_chain(lost.id).last().unwrap().event.text, "The lesson pauses N0");
-    let gives_up = events.iter().rfind(|event| event.text == "one of c1's calls times out");
+    let gives_up = events.iter().rfind(|event| event.text == "One of c1's calls times out");
     assert_eq!(run.cause_chain(gives_up.unwrap().id).last().unwrap().event.text, "The lesson pauses N0");
 }

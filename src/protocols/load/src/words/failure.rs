@@ -18,7 +18,7 @@ pub(super) fn explain(context: &Context<'_>, event: &Event<Load>, who: ProcessId
             let latest = context.latest_note(event, |by, note| by == node && is_of_queue(note));
             let is_full = latest.is_some_and(|it| matches!(it.kind, Kind::Noted(Note::QueueFull { .. })));
             let state = if is_full { "full" } else { "overloaded" };
-            format!("{} is {state}, so it refuses requests from {me}.", context.name(node))
+            format!("{} is {state}, so it starts to refuse requests from {me}.", context.name(node))
         }),
         CallFailure::Failed => responder(context, event)
             .and_then(|node| {
@@ -56,7 +56,11 @@ fn explain_timeout(context: &Context<'_>, event: &Event<Load>, who: ProcessId) -
     }
     if let Some(fault) = callees.iter().find_map(outage) {
         let some = if callees.iter().all(|node| outage(node).is_some()) { "" } else { "some " };
-        return format!("{fault}, so {some}requests from {me} time out.");
+        return match (fault.strip_prefix(me).is_some_and(|rest| rest.starts_with(' ')), some) {
+            (true, "") => format!("{fault}, so its requests time out."),
+            (true, _) => format!("{fault}, so some of its requests time out."),
+            (false, _) => format!("{fault}, so {some}requests from {me} time out."),
+        };
     }
     let behind = || callees.iter().take(1).flat_map(|callee| nodes_behind(context, *callee));
     if let Some(fault) = behind().filter(is_stopped).find_map(|node| outage(&node)) {

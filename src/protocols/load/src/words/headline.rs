@@ -28,7 +28,7 @@ impl Narrate for Load {
                 Narration::turning_point(format!("{me} is back with an empty cache, so {next} gets {requests}."))
             }
             Note::QueueFull { queued: 0, .. } => {
-                Narration::turning_point(format!("{me} is fully busy, so it refuses the rest."))
+                Narration::turning_point(format!("{me} is fully busy, so it starts to refuse requests."))
             }
             Note::QueueFull { queued, .. } => Narration::turning_point(narrate_full_queue(scene, event, who, *queued)),
             Note::QueueDrained { .. } => Narration::turning_point(format!("{me} has room in its queue again.")),
@@ -60,7 +60,7 @@ impl Narrate for Load {
                 "Too many calls in a row have failed, so {me} stops calling for a while."
             )),
             Note::BreakerClosed => {
-                Narration::turning_point(format!("A single call was answered, so {me} calls as before."))
+                Narration::turning_point(format!("A single call was answered, so {me} resumes its calls."))
             }
             Note::RequestRateChanged { requests_per_second: rate } => {
                 Narration::turning_point(format!("{me} now sends {} requests a second.", with_commas((*rate).into())))
@@ -111,7 +111,7 @@ impl Narrate for Load {
                 format!("{queued} requests wait at {}, but only {limit} may.", name(node))
             }
             Violation::ConcurrencyExceeded { node, active, limit } => {
-                format!("{} works on {active} requests at once, but may only on {limit}.", name(node))
+                format!("{} works on {active} requests at once, over its limit of {limit}.", name(node))
             }
             Violation::RetryBudgetOverdrawn { caller, .. } => {
                 format!("{} retries although its budget is spent.", name(caller))
@@ -203,9 +203,9 @@ fn narrate_full_queue(scene: &NarrationContext<'_, Load>, event: &Event<Load>, w
         _ => None,
     });
     if was_hit && failing == Some(true) {
-        return format!("{me} is healthy again, but {queued} requests wait, so answers come too late.");
+        return format!("{me} is healthy again, but {queued} requests are queued, so answers are late.");
     }
-    format!("{queued} requests wait at {me}, so it refuses more.")
+    format!("{me}'s queue has reached its limit of {queued}, so it starts to refuse requests.")
 }
 
 /// Lists the nodes of the tier behind `who`.

@@ -5,7 +5,7 @@ mod headline;
 
 use crate::message::CheckKind;
 use model::settings::text::format_percent_number;
-use model::words::{Describe, Names, format_span_rounded, with_commas};
+use model::words::{Describe, Names, format_span_rounded, pluralize, with_commas};
 use sim::{ProcessId, Protocol as _, Span};
 
 use super::calls::TENTHS_PER_TOKEN;
@@ -19,47 +19,48 @@ impl Describe for Load {
         let me = names.of(who);
         match note {
             Note::Booted { tier, lost_data: true, .. } => {
-                format!("{me} comes up in tier {tier} without its data: it fails whatever it is asked")
+                format!("{me} starts in tier {tier} without its data, so every call to it fails")
             }
-            Note::Booted { tier, cold_cache: true, .. } => format!("{me} serves in tier {tier}, with an empty cache"),
+            Note::Booted { tier, cold_cache: true, .. } => format!("{me} starts in tier {tier} with an empty cache"),
             Note::Booted { tier, .. } => format!("{me} serves in tier {tier}"),
             Note::QueueFull { queued: 0, .. } => {
-                format!("{me} is at work on all that it can be: it refuses what comes")
+                format!("{me} is at its concurrency limit, so it refuses new calls")
             }
             Note::QueueFull { queued, .. } => {
-                format!("{me}'s queue is full: {} there, and it refuses more", count((*queued).into(), "waits", "wait"))
+                let waiting = pluralize((*queued).into(), "request is", "requests are");
+                format!("{me}'s queue is full: {waiting} waiting, so it refuses new ones")
             }
             Note::QueueDrained { refused_calls, .. } => {
-                let calls = count((*refused_calls).into(), "call", "calls");
-                format!("{me} is no longer full: it refused {calls} since it was")
+                let calls = pluralize((*refused_calls).into(), "call", "calls");
+                format!("{me} has room again, after refusing {calls}")
             }
             Note::SheddingLoad { queued } => {
-                let wait = count((*queued).into(), "more waits", "more wait");
-                format!("{me} refuses what has waited for too long: {wait}")
+                let others = pluralize((*queued).into(), "other is", "others are");
+                format!("{me} sheds requests that have waited too long: {others} still waiting")
             }
             Note::CacheWarm => format!("{me}'s cache is warm again"),
             Note::CallsFailing { failure } => format!("{me}'s calls begin to fail: {}", describe_failure(*failure)),
             Note::CallsRecovered { failed_calls } => {
-                let calls = count((*failed_calls).into(), "call", "calls");
+                let calls = pluralize((*failed_calls).into(), "call", "calls");
                 format!("{me}'s calls are answered again: {calls} had failed")
             }
-            Note::RetryBudgetExhausted => format!("{me} has spent its retry budget: it does not try again"),
+            Note::RetryBudgetExhausted => format!("{me} has spent its retry budget, so it stops retrying"),
             Note::BreakerOpened { failed_calls } => {
-                let calls = count((*failed_calls).into(), "call", "calls");
+                let calls = pluralize((*failed_calls).into(), "call", "calls");
                 format!("{me}'s circuit breaker opens: {calls} in a row failed")
             }
             Note::BreakerHalfOpen => format!("{me}'s circuit breaker lets a single call through"),
             Note::BreakerClosed => format!("{me}'s circuit breaker closes: that call was answered"),
             Note::RequestRateChanged { requests_per_second: rate } => {
-                format!("{me} begins {} a second from now on", count((*rate).into(), "request", "requests"))
+                format!("{me} sends {} a second from now on", pluralize((*rate).into(), "request", "requests"))
             }
             Note::NodePoolResized { node_count, keys_moved } => {
                 let keys_moved = keys_moved
                     .map_or_else(String::new, |keys| format!(": {} keys have a new home", with_commas(keys.into())));
-                format!("{me} uses {} from now on{keys_moved}", count((*node_count).into(), "machine", "machines"))
+                format!("{me} uses {} from now on{keys_moved}", pluralize((*node_count).into(), "machine", "machines"))
             }
             Note::ReplicaCountChanged(copies) => {
-                format!("{me} keeps {} of the hot key from now on", count((*copies).into(), "copy", "copies"))
+                format!("{me} keeps {} of the hot key from now on", pluralize((*copies).into(), "copy", "copies"))
             }
             Note::CheckKindChanged(kind) => {
                 let how = match kind {
@@ -76,11 +77,11 @@ impl Describe for Load {
                 )
             }
             Note::NodesInRotationChanged { in_rotation, pool_size, unhealthy } => {
-                let fail = count((*unhealthy).into(), "fails its", "fail their");
+                let fail = pluralize((*unhealthy).into(), "fails its", "fail their");
                 format!("{me} calls {in_rotation} of its {pool_size} machines from now on: {fail} health checks")
             }
-            Note::SpareStarting => format!("{me} begins to start"),
-            Note::SpareJoined(spare) => format!("{me} calls {} from now on: it has started", names.of(*spare)),
+            Note::SpareStarting => format!("{me} is starting up"),
+            Note::SpareJoined(spare) => format!("{me} adds {} to its pool, now that it has started", names.of(*spare)),
             Note::OpRejected { op } => format!(
                 "{me} does not do {op}: what can be written is rate, policy, retries, backoff, jitter, hedge_after, budget, \
                   breaker, policy/machines, policy/copies or policy/may_remove, with a value that fits"
@@ -103,7 +104,7 @@ impl Describe for Load {
             Timer::NextRequest => format!("{me} has waited {after}: its next request is due, or its rate changes"),
             Timer::ServiceDone => format!("{me} finishes a request"),
             // One timer serves all calls, so how long it ran says nothing of any one of them.
-            Timer::CallTimeoutOrRetry => format!("one of {me}'s calls times out"),
+            Timer::CallTimeoutOrRetry => format!("One of {me}'s calls times out"),
             Timer::HealthCheck => format!("{me} has waited {after}: a round of health checks begins or ends"),
         }
     }
@@ -124,15 +125,15 @@ impl Describe for Load {
                 )
             }
             Violation::QueueTooLong { node, queued, limit } => {
-                format!("{queued} requests wait at {}, where {limit} may", name(node))
+                format!("{queued} requests wait at {}, but its limit is {limit}", name(node))
             }
             Violation::ConcurrencyExceeded { node, active, limit } => {
-                format!("{} works on {active} requests at once, and may on {limit}", name(node))
+                format!("{} works on {active} requests at once, but its limit is {limit}", name(node))
             }
             Violation::RetryBudgetOverdrawn { caller, token_tenths_left, retries } => format!(
                 "{} sends {} again with {}.{} tokens left",
                 name(caller),
-                count(retries.into(), "call", "calls"),
+                pluralize(retries.into(), "call", "calls"),
                 token_tenths_left / TENTHS_PER_TOKEN,
                 token_tenths_left % TENTHS_PER_TOKEN
             ),
@@ -149,16 +150,11 @@ impl Describe for Load {
     }
 }
 
-/// `1 request`, `2 requests`.
-fn count(number: u64, one: &str, many: &str) -> String {
-    format!("{number} {}", if number == 1 { one } else { many })
-}
-
 fn describe_failure(failure: CallFailure) -> &'static str {
     match failure {
         CallFailure::TimedOut => "no answer comes in time",
-        CallFailure::Refused => "it is refused",
-        CallFailure::Failed => "the answer is an error",
+        CallFailure::Refused => "they are refused",
+        CallFailure::Failed => "they return errors",
         CallFailure::BreakerOpen => "the circuit breaker is open",
     }
 }

@@ -55,11 +55,11 @@ pub struct Item {
 
 model::invariants! {
     NoLostItems: "Nothing is lost", "An item stays on the list until somebody who has seen it there removes it";
-    NoResurrectedItems: "Nothing returns", "A removed item stays off the list until somebody adds it again";
+    NoResurrectedItems: "No resurrection", "A removed item stays off the list until somebody adds it again";
     CounterMatchesUpdates: "Exact count",
         "A counter is the sum of the updates that its replica knows of, each counted once";
-    WithinEscrowShare: "Own places", "No replica uses more places than it has";
-    WithinCapacity: "Room for all", "No more people are inside than there are places";
+    WithinEscrowShare: "Escrow share", "No replica uses more places than it has";
+    WithinCapacity: "Capacity limit", "No more people are inside than there are places";
     Convergence: "Convergence", "Replicas that know of the same updates hold the same values";
     Durability: "Durability", "A replica keeps the updates that it has made";
 }

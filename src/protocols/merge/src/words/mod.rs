@@ -4,11 +4,11 @@ mod headline;
 
 use model::client::QUEUED_REQUESTS_MAX;
 use model::op::Op;
-use model::words::{Describe, Names, count_with_noun, format_span_rounded};
+use model::words::{Describe, Names, count_with_noun, format_span_rounded, pluralize};
 use sim::{ProcessId, Protocol as _, Span};
 
 use crate::command::Command;
-use crate::state::{GCounterId, PLACES, VISITORS};
+use crate::state::{GCounterId, LIST, PLACES, VISITORS};
 use crate::{Invariant, Merge, Message, Note, Timer, Update, Violation};
 
 impl Describe for Merge {
@@ -16,7 +16,7 @@ impl Describe for Merge {
         let does = match note {
             Note::UpdateApplied(update) => describe_update(names, update),
             Note::InsufficientCapacity { requested, available } => {
-                format!("is asked for {}, and has {available}", count_with_noun((*requested).into(), "place"))
+                format!("is asked for {}, but has {available}", count_with_noun((*requested).into(), "place"))
             }
             Note::StateMerged { from, first_changed_key: None } => {
                 format!("merges {}'s copy, and no value changes", names.of(*from))
@@ -25,11 +25,12 @@ impl Describe for Merge {
                 let (from, now) = (names.of(*from), now.as_deref().unwrap_or("empty"));
                 match key.as_str() {
                     VISITORS | PLACES => format!("hears from {from}: its count is now {now}"),
+                    LIST => format!("merges {from}'s copy: the list is now {now}"),
                     _ => format!("merges {from}'s copy: {key} is now {now}"),
                 }
             }
-            Note::SwitchedServer(server) => format!("has no answer and asks {}", names.of(*server)),
-            Note::ClientQueueFull => format!("drops an operation: {QUEUED_REQUESTS_MAX} wait already"),
+            Note::SwitchedServer(server) => format!("gets no answer, and tries {}", names.of(*server)),
+            Note::ClientQueueFull => format!("drops an operation: {QUEUED_REQUESTS_MAX} are already waiting"),
         };
         [names.of(who), " ", &does].concat()
     }
@@ -39,7 +40,7 @@ impl Describe for Merge {
             Command::CountVisitors(amount) => format!("count {}", count_with_noun(amount, "visitor")),
             Command::AddStock(amount) => format!("add {amount} to the stock"),
             Command::TakeStock(amount) => format!("take {amount} from the stock"),
-            Command::Admit(amount) => format!("let {amount} in"),
+            Command::Admit(amount) => format!("let {} in", pluralize(amount.into(), "person", "people")),
             Command::TransferPlaces { to, places } if !to.is_empty() => {
                 format!("hand {} to {to}", count_with_noun(places, "place"))
             }
@@ -65,7 +66,7 @@ impl Describe for Merge {
             Timer::AntiEntropy => format!("{me}'s round of anti-entropy is due"),
             Timer::NextOp => format!("{me}'s next write is due"),
             Timer::ClientRetry => format!("{me} has waited {after} for an answer"),
-            Timer::OpTimeout => format!("{me}'s patience ends after {after}"),
+            Timer::OpTimeout => format!("{me}'s request times out after {after}"),
         }
     }
 
@@ -96,7 +97,7 @@ impl Describe for Merge {
             }
             Invariant::Convergence => {
                 let other = names.of(ProcessId(u8::try_from(*expected_count).unwrap_or(u8::MAX)));
-                format!("{at} and {other} know of the same updates, but differ on {item_or_key}")
+                format!("{at} and {other} know of the same updates, but disagree on the value of “{item_or_key}”")
             }
         }
     }
@@ -109,7 +110,9 @@ fn describe_update(names: &Names, update: &Update) -> String {
         }
         Update::IncrementCounter(GCounterId::StockAdded, more) => format!("adds {more} to the stock"),
         Update::IncrementCounter(GCounterId::StockTaken, more) => format!("takes {more} from the stock"),
-        Update::IncrementCounter(GCounterId::PeopleAdmitted, more) => format!("lets {more} in"),
+        Update::IncrementCounter(GCounterId::PeopleAdmitted, more) => {
+            format!("lets {} in", pluralize((*more).into(), "person", "people"))
+        }
         Update::IncrementCounter(GCounterId::EscrowTransferredTo(to), more) => {
             format!("hands {} to {}", count_with_noun((*more).into(), "place"), names.of(*to))
         }

@@ -23,7 +23,7 @@ model::invariants! {
     NoLostUpdate: "No lost update", "A transaction overwrites only the version of a row that it read";
     Serializable: "Serializability", "Some order of whole transactions explains what each one read";
     NoLostMessage: "Delivery", "An outbox row or a message is kept until its work is done";
-    AtMostOnceSideEffect: "At most once", "Nothing is handed out twice for one order";
+    AtMostOnceSideEffect: "At most once", "Nothing is sent twice for one order";
     NoOrderRowAllNull: "No lost order", "An order in the table has a value in some column";
     ForwardingPreservesFields: "No lost field", "A message that is passed on keeps all its fields";
     Durability: "Durability", "The database keeps what it has committed";

@@ -21,12 +21,14 @@ impl Describe for Programs {
                 RowAccess::ReadForUpdate if is_empty_set.0 => {
                     format!("{} finds no row in {row}, so it locks nothing", name(by))
                 }
-                RowAccess::Read => format!("{} reads {row}: {value}", name(by)),
-                RowAccess::ReadForUpdate => format!("{} reads and locks {row}: {value}", name(by)),
+                RowAccess::Read => format!("{} reads {row} and gets {value}", name(by)),
+                RowAccess::ReadForUpdate => format!("{} reads and locks {row}, and gets {value}", name(by)),
                 RowAccess::Insert => format!("{} inserts a row into {row}", name(by)),
                 _ => format!("{} sets {row} to {value}", name(by)),
             },
-            Note::RowValueTooLow(by, row, value) => format!("{row} is {value}, which is too few for {}", name(by)),
+            Note::RowValueTooLow(by, row, value) => {
+                format!("{} can't take enough from {row}, which is at {value}", name(by))
+            }
             Note::BlockedOnLock(by, row, holder) if by == holder => {
                 format!("{} waits for another request's lock on {row}", name(by))
             }
@@ -36,10 +38,15 @@ impl Describe for Programs {
                 let rows: Vec<String> = writes.iter().map(|it| format!("{} is now {}", it.row, it.value)).collect();
                 format!("{} commits: {}", name(client), join_with_and(&rows))
             }
-            Note::StatementRejected(by, failure) if failure.is_retryable() => {
-                format!("{me} aborts {}: {}", name(by), reason(failure))
+            Note::StatementRejected(by, Failure::TransactionNotOpen) => {
+                format!("{me} aborts {}'s transaction: it was already rolled back", name(by))
             }
-            Note::StatementRejected(by, failure) => format!("{me} rejects {}: {}", name(by), reason(failure)),
+            Note::StatementRejected(by, failure) if failure.is_retryable() => {
+                format!("{me} aborts {}'s transaction: {}", name(by), reason(failure))
+            }
+            Note::StatementRejected(by, failure) => {
+                format!("{me} rejects {}'s statement: {}", name(by), reason(failure))
+            }
             Note::RolledBack(by, false) => format!("{} rolls back", name(by)),
             Note::RolledBack(by, true) => format!("{me} rolls back {}'s idle transaction", name(by)),
             Note::TableStatementRan(by, what, order) => {
@@ -58,7 +65,7 @@ impl Describe for Programs {
             }
             Note::UnknownFieldSkipped(order, field) => format!("{me} skips the field {field} of order {order}"),
             Note::OrderForwarded(order, _, fields) => {
-                format!("{me} passes order {order} on, with {}", fields_of(fields))
+                format!("{me} passes order {order} on, with {}", describe_fields(fields))
             }
             Note::SoftDependencyFailed(failure) => format!("{me} carries on although {}", reason(failure)),
             Note::Compensating(order, line) => {
@@ -75,23 +82,23 @@ impl Describe for Programs {
                 format!("{me} gives up on order {order_number}, whose outcome is unknown: {}", reason(failure))
             }
             Note::RequestFinished { order_number, response: Response::Failed(failure, _), .. } => {
-                format!("order {order_number} fails at {me}: {}", reason(failure))
+                format!("Order {order_number} fails at {me}: {}", reason(failure))
             }
             Note::RequestFinished { order_number, .. } => format!("{me} finishes order {order_number}"),
             Note::VersionDeployed(version) => format!("{me} now runs version “{version}”"),
             Note::ClientOrderFinished(order, _, Response::DeclinedByBusinessRule) => {
-                format!("order {order} from {me} is declined")
+                format!("Order {order} from {me} is declined")
             }
             Note::ClientOrderFinished(order, _, Response::Failed(failure @ Failure::Timeout(_), true)) => {
-                format!("order {order} from {me} may or may not have gone through: {}", reason(failure))
+                format!("Order {order} from {me} may or may not have gone through: {}", reason(failure))
             }
             Note::ClientOrderFinished(order, _, Response::Failed(failure, true)) => {
-                format!("order {order} from {me} fails partway: {}", reason(failure))
+                format!("Order {order} from {me} fails partway: {}", reason(failure))
             }
             Note::ClientOrderFinished(order, _, Response::Failed(failure, false)) => {
-                format!("order {order} from {me} fails: {}", reason(failure))
+                format!("Order {order} from {me} fails: {}", reason(failure))
             }
-            Note::ClientOrderFinished(order, ..) => format!("order {order} from {me} is accepted"),
+            Note::ClientOrderFinished(order, ..) => format!("Order {order} from {me} is accepted"),
         }
     }
 
@@ -128,7 +135,7 @@ impl Describe for Programs {
             Timer::RunProgramLine => " runs its next line",
             Timer::SleepFinished => "'s wait is over",
             Timer::RequestTimeout | Timer::OrderTimeout => " stops waiting for an answer",
-            Timer::IdleTransactionTimeout => " has heard nothing of a transaction for too long",
+            Timer::IdleTransactionTimeout => " finds that a transaction has been idle for too long",
             Timer::Redeliver => " still has no acknowledgment",
             Timer::NextCustomerOrder => return format!("The next order from {} is due", names.of(who)),
         };
@@ -141,9 +148,11 @@ impl Describe for Programs {
         match violation.invariant {
             Invariant::MetricEquationsHoldWhenIdle | Invariant::MetricsWithinLimits => describe_figure(violation, "is"),
             Invariant::NoLostUpdate => format!("{by} overwrites a change to {subject_name} that it never saw"),
-            Invariant::Serializable => format!("{by}'s commit fits into no order: it closes a cycle at {subject_name}"),
+            Invariant::Serializable => {
+                format!("{by}'s commit fits no serial order: it closes a dependency cycle at {subject_name}")
+            }
             Invariant::NoLostMessage => {
-                format!("{subject_name} never does order {offending_number}: nobody has it any more")
+                format!("{subject_name} will never get order {offending_number}: every copy of it is gone")
             }
             Invariant::AtMostOnceSideEffect => {
                 format!("{by} sends a second {subject_name} for order {offending_number}")
@@ -176,15 +185,15 @@ fn describe_figure(violation: &Violation, verb: &str) -> String {
 /// Describes a failure as a clause.
 fn describe_failure(names: &Names, failure: &Failure) -> String {
     match failure {
-        Failure::ConcurrentUpdate(row) => format!("{row} has changed in the meantime"),
-        Failure::NotSerializable => "it and another transaction missed each other's writes".to_owned(),
+        Failure::ConcurrentUpdate(row) => format!("another transaction has changed {row}"),
+        Failure::NotSerializable => "it and another one missed each other's writes".to_owned(),
         Failure::Deadlock => "there is a deadlock".to_owned(),
         Failure::TransactionNotOpen => "its transaction was rolled back".to_owned(),
         Failure::Timeout(who) => format!("{} didn't answer", names.of(*who)),
-        Failure::UnknownColumn(column) => format!("there is no column {column}"),
-        Failure::NullInColumn(column) => format!("some orders have no {column}"),
+        Failure::UnknownColumn(column) => format!("there is no column “{column}”"),
+        Failure::NullInColumn(column) => format!("some orders have no “{column}”"),
         Failure::UnknownField(field) => format!("it doesn't know the field {field}"),
-        Failure::Overloaded => "there is no room for it".to_owned(),
+        Failure::Overloaded => "the service is overloaded".to_owned(),
         Failure::UniqueViolation(set) => format!("the unique index on {set} already has a row"),
     }
 }
@@ -198,6 +207,15 @@ pub(super) fn describe_change(change: &TableStatement, order: u32) -> String {
         TableStatement::DropColumn(column) => format!("drop the column {column}"),
         TableStatement::RenameColumn(from, to) => format!("rename {from} to {to}"),
         TableStatement::CopyColumn(from, to) => format!("backfill {to} from {from}"),
+    }
+}
+
+/// `the field item`, `the fields item and gift`.
+fn describe_fields(fields: &[Name]) -> String {
+    match fields.len() {
+        0 => fields_of(fields),
+        1 => ["the field ", &fields_of(fields)].concat(),
+        _ => ["the fields ", &fields_of(fields)].concat(),
     }
 }
 

@@ -187,6 +187,6 @@ fn versions_are_formatted_with_their_clocks() {
         (siblings(), "1 (C 1) | 2 (c1 2)"),
     ];
     for (versions, written) in cases {
-        assert_eq!(words::versions(&names(), &versions, words::bars), written);
+        assert_eq!(words::versions(&names(), &versions), written);
     }
 }

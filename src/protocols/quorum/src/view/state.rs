@@ -131,5 +131,5 @@ fn short_list(items: impl Iterator<Item = String>) -> String {
 
 /// Formats versions for a table cell.
 fn cell(quorum: &Quorum, versions: &Versions) -> String {
-    words::versions(&quorum.process_names, versions, words::bars)
+    words::versions(&quorum.process_names, versions)
 }

@@ -29,9 +29,10 @@ impl Narrate for Quorum {
                     &format!("asks {} instead", name(fallback)),
                 ))
             }
-            Note::HintDelivered { replica, key } => {
-                Narration::intermediate(format!("{} has {key} now, so {me} no longer has to keep it.", name(replica)))
-            }
+            Note::HintDelivered { replica, key } => Narration::intermediate(format!(
+                "{} has received the write of {key}, so {me} drops its hint.",
+                name(replica)
+            )),
             Note::ReadRepairSent { key, targets, .. } => {
                 let (targets, lack) = (members(scene, *targets), if targets.len() == 1 { "lacks" } else { "lack" });
                 Narration::intermediate(format!("{targets} {lack} the latest {key}, so {me} sends it."))

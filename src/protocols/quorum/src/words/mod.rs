@@ -5,7 +5,8 @@ mod headline;
 use model::client::QUEUED_REQUESTS_MAX;
 use model::collections::members::Members;
 use model::words::{
-    Describe, Names, count_with_noun, describe_admin, describe_op, describe_outcome, format_span_rounded, join_with_and,
+    Describe, Names, count_with_noun, describe_admin, describe_op, describe_outcome, format_span_rounded, format_time,
+    join_with_and, request_noun,
 };
 use sim::{ProcessId, Protocol as _, Span, Time};
 
@@ -19,11 +20,8 @@ impl Describe for Quorum {
         let name = |id: &ProcessId| names.of(*id);
         match note {
             Note::CoordinatingRequest { id, op, replicas } => {
-                format!(
-                    "{me} coordinates {op} for {}: {} hold the key",
-                    name(&id.client),
-                    names.join_with_and(replicas)
-                )
+                let (request, replicas) = (request_noun(op), names.join_with_and(replicas));
+                format!("{me} coordinates {}'s {request} across its replicas: {replicas}", name(&id.client))
             }
             Note::VersionsStored { key, versions, source } => {
                 let held = held(names, key, versions);
@@ -33,8 +31,8 @@ impl Describe for Quorum {
                     VersionSource::ReadRepair(by) if *by == who => {
                         format!("{me} holds {held}, repaired by its own read")
                     }
-                    VersionSource::ReadRepair(by) => format!("{me} holds {held}, repaired by a read of {}'s", name(by)),
-                    VersionSource::HintedHandoff(by) => format!("{me} holds {held}, which {} kept for it", name(by)),
+                    VersionSource::ReadRepair(by) => format!("{me} holds {held}, after a read repair by {}", name(by)),
+                    VersionSource::HintedHandoff(by) => format!("{me} holds {held}, from {}'s hint", name(by)),
                     VersionSource::AntiEntropy(by) => format!("{me} holds {held}, as {} does", name(by)),
                 }
             }
@@ -52,7 +50,7 @@ impl Describe for Quorum {
             }
             Note::ReadAnswered { id, key, versions: of, responders, .. } => {
                 let (client, found, answered) =
-                    (name(&id.client), versions(names, of, join_with_and), members(names, *responders));
+                    (name(&id.client), spoken_versions(names, of), members(names, *responders));
                 format!("{me} answers {client}'s read of {key} with {found}: {answered} answered")
             }
             Note::FallbackServerAsked { unresponsive, fallback, .. } => {
@@ -61,7 +59,7 @@ impl Describe for Quorum {
             Note::QuorumNotReached { id, responses: have, required: need, unresponsive: silent } => {
                 let (client, silent, verb) =
                     (name(&id.client), members(names, *silent), if silent.len() == 1 { "is" } else { "are" });
-                format!("{me} has {have} of {need} answers for {client}, and asks no further: {silent} {verb} silent")
+                format!("{me} has {have} of {need} answers for {client}, and gives up: {silent} {verb} silent")
             }
             Note::HintStored { replica, key, versions } => {
                 format!("{me} keeps a hint for {}: {}", name(replica), held(names, key, versions))
@@ -108,8 +106,10 @@ impl Describe for Quorum {
             Note::AdminCommandRefused { admin } => {
                 format!("{me} does not {}: nobody leads here", describe_admin(names, admin))
             }
-            Note::ClientSwitchedServer { server, .. } => format!("{me} has no answer and asks {}", name(server)),
-            Note::ClientQueueFull { op } => format!("{me} drops {op}: {QUEUED_REQUESTS_MAX} operations wait already"),
+            Note::ClientSwitchedServer { server, .. } => format!("{me} gets no answer, and tries {}", name(server)),
+            Note::ClientQueueFull { op } => {
+                format!("{me} drops {op}: {QUEUED_REQUESTS_MAX} operations are already waiting")
+            }
         }
     }
 
@@ -124,12 +124,14 @@ impl Describe for Quorum {
             Message::ReplicaWrite { key, version, hint: Some(replica), .. } => {
                 format!("{kind} {key} = {} for {}", value(version), names.of(*replica))
             }
-            Message::WriteAck { .. } | Message::DigestsMatch => kind.to_owned(),
-            Message::ReplicaRead { key, .. }
-            | Message::ReadRepair { key, .. }
-            | Message::HintedHandoff { key, .. }
-            | Message::HandoffAck { key, .. } => format!("{kind} {key}"),
-            Message::ReadResponse { versions, .. } => format!("{kind} {}", describe_outcome(&versions.read_outcome())),
+            Message::WriteAck { .. } | Message::DigestsMatch => format!("reply “{kind}”"),
+            Message::ReplicaRead { key, .. } | Message::ReadRepair { key, .. } | Message::HintedHandoff { key, .. } => {
+                format!("{kind} of {key}")
+            }
+            Message::HandoffAck { key, .. } => format!("reply “{kind} {key}”"),
+            Message::ReadResponse { versions, .. } => {
+                format!("reply “{kind} {}”", describe_outcome(&versions.read_outcome()))
+            }
             Message::MerkleDigests { digests } => match digests.first() {
                 Some((node, _)) => format!("{kind} of level {}", node.level),
                 None => kind.to_owned(),
@@ -143,12 +145,12 @@ impl Describe for Quorum {
     fn describe_timer(names: &Names, who: ProcessId, timer: Timer, after: Span) -> String {
         let (me, after) = (names.of(who), format_span_rounded(after));
         match timer {
-            Timer::ReplicaTimeout => format!("{me} has waited {after} for those that it asked"),
-            Timer::HintedHandoff => format!("{me}'s hints are due, {after} after it tried last"),
+            Timer::ReplicaTimeout => format!("{me} has waited {after} for the replicas"),
+            Timer::HintedHandoff => format!("{me}'s hints are due, {after} after its last try"),
             Timer::AntiEntropy => format!("{me}'s next comparison is due"),
             Timer::ClientNextOp => format!("{me}'s next operation is due"),
             Timer::ClientRetry => format!("{me} has waited {after} for an answer"),
-            Timer::ClientGiveUp => format!("{me}'s patience ends after {after}"),
+            Timer::ClientGiveUp => format!("{me}'s request times out after {after}"),
         }
     }
 
@@ -156,33 +158,34 @@ impl Describe for Quorum {
         let name = |id: &ProcessId| names.of(*id);
         match violation {
             Violation::AckedWithTooFewCopies { coordinator, key, version: of, holders, write_quorum } => {
-                let (coordinator, version, copies) = (name(coordinator), version(names, of), holders.len());
+                let (coordinator, version, copies) = (name(coordinator), spoken_version(names, of), holders.len());
                 format!(
                     "{coordinator} acknowledged {key} = {version} with {copies} of {write_quorum} copies: {}",
                     names.join_with_and(holders)
                 )
             }
             Violation::StaleRead { coordinator, key, missed_version: of, returned_versions: answer } => {
-                let (version, answer) = (version(names, of), versions(names, answer, join_with_and));
+                let (version, answer) = (spoken_version(names, of), spoken_versions(names, answer));
                 format!(
                     "{key} = {version} was acknowledged before, and {} answered a read with {answer}",
                     name(coordinator)
                 )
             }
             Violation::TimestampRegressed { server, key, version: of, stored_versions: now } => {
-                let (server, version, now) = (name(server), version(names, of), versions(names, now, join_with_and));
+                let (server, version, now) = (name(server), spoken_version(names, of), spoken_versions(names, now));
                 format!("{server} held {key} = {version} and now holds {now}")
             }
             Violation::SiblingDropped { server, key, version: of, stored_versions: now } => {
-                let (server, version, now) = (name(server), version(names, of), versions(names, now, join_with_and));
+                let (server, version, now) = (name(server), spoken_version(names, of), spoken_versions(names, now));
                 format!("{server} held {key} = {version} and now holds {now}, which has not seen it")
             }
             Violation::SupersededVersionKept { server, key, later, earlier } => {
-                let (server, earlier, later) = (name(server), version(names, earlier), version(names, later));
+                let (server, earlier, later) =
+                    (name(server), spoken_version(names, earlier), spoken_version(names, later));
                 format!("{server} has {key} = {earlier} beside {later}, which has seen it")
             }
             Violation::HintLost { server, replica, key, version: of } => {
-                let (server, replica, version) = (name(server), name(replica), version(names, of));
+                let (server, replica, version) = (name(server), name(replica), spoken_version(names, of));
                 format!("{server} dropped its hint for {replica}, {key} = {version}, and {replica} does not have it")
             }
         }
@@ -221,20 +224,32 @@ pub(crate) fn version(names: &Names, version: &Version) -> String {
     format!("{} ({})", value(version), clock(names, &version.clock))
 }
 
-/// Formats versions with their clocks, joined by [`bars`] for a table or by [`list`] for a sentence.
-pub(crate) fn versions(names: &Names, versions: &Versions, join: fn(&[String]) -> String) -> String {
+/// Formats siblings for a table: `6 (c1 3) | 7 (c2 1)`.
+pub(crate) fn versions(names: &Names, versions: &Versions) -> String {
     let each: Vec<String> = versions.iter().map(|one| version(names, one)).collect();
-    if each.is_empty() { "nothing".to_owned() } else { join(&each) }
+    if each.is_empty() { "nothing".to_owned() } else { each.join(" | ") }
 }
 
-/// Joins siblings for a table: `6 (c1 3) | 7 (c2 1)`.
-pub(crate) fn bars(items: &[String]) -> String {
-    items.join(" | ")
+/// Formats a version for a sentence: `7 (stamped 1204 ms by A)`, `7 (vector c1 3, c2 1)`.
+fn spoken_version(names: &Names, version: &Version) -> String {
+    let clock = match &version.clock {
+        VersionClock::Timestamp(Timestamp { wall_clock_us: us, issued_by, .. }) => {
+            let sign = if *us < 0 { "−" } else { "" };
+            format!("stamped {sign}{} by {}", format_time(Time(us.unsigned_abs())), names.of(*issued_by))
+        }
+        vector @ VersionClock::Vector(_) => ["vector ", &clock(names, vector)].concat(),
+    };
+    format!("{} ({clock})", value(version))
 }
 
-/// Formats a key with its versions: `x = 7 (A 1.204 s)`.
+fn spoken_versions(names: &Names, versions: &Versions) -> String {
+    let each: Vec<String> = versions.iter().map(|one| spoken_version(names, one)).collect();
+    if each.is_empty() { "nothing".to_owned() } else { join_with_and(&each) }
+}
+
+/// Formats a key with its versions: `x = 7 (stamped 1204 ms by A)`.
 fn held(names: &Names, key: &str, of: &Versions) -> String {
-    format!("{key} = {}", versions(names, of, join_with_and))
+    format!("{key} = {}", spoken_versions(names, of))
 }
 
 fn members(names: &Names, members: Members) -> String {

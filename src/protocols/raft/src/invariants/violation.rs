@@ -71,6 +71,6 @@ model::invariants! {
     ExactlyOnce: "Exactly once", "An operation takes effect once, however often it is sent",
         violated by NotAppliedExactlyOnce;
     /// Non-local reads reflect everything committed before they began (§8, thesis §6.4).
-    NoStaleReads: "Fresh reads", "A read that promises it shows all that was committed when it was asked for",
+    NoStaleReads: "Fresh reads", "A linearizable read sees everything that was committed before it began",
         violated by StaleRead;
 }

@@ -6,7 +6,7 @@ use model::collections::members::Members;
 use model::headline::{Causes, ExplainCauses, KEY_CAUSES_MAX, KeyCauses, NarrationContext};
 use model::past::PastEvents;
 use model::view::CauseLink;
-use model::words::describe_event;
+use model::words::{describe_broken_promise, describe_event};
 use sim::{EventId, EventKind as Kind, ProcessId, World};
 
 use super::candidacy::LostElection;
@@ -110,7 +110,7 @@ impl ExplainCauses for Raft {
 
     /// Adds to the key causes of a violation what no event records: that a crash lost an entry or a vote.
     fn measured_causes(scene: &NarrationContext<'_, Raft>, _world: &World<Raft>, event: &Event) -> Option<Vec<String>> {
-        let Kind::Violated(_) = event.kind else { return None };
+        let Kind::Violated(violation) = &event.kind else { return None };
         let mut steps: Vec<&Event> = Self::key_causes(scene, event)?.into_iter().flatten().collect();
         steps.sort_unstable_by_key(|step| step.id);
         let crash = *steps.iter().find(|step| matches!(step.kind, Kind::Crashed { kept_writes: 0, .. }))?;
@@ -127,7 +127,8 @@ impl ExplainCauses for Raft {
             };
             describe_event(scene.names, &scene.past, step, |_| None) + remark
         };
-        is_lost.then(|| steps.into_iter().chain([event]).map(describe).collect())
+        let effect = describe_broken_promise::<Raft>(scene.names, violation);
+        is_lost.then(|| steps.into_iter().map(describe).chain([effect]).collect())
     }
 }
 

@@ -126,7 +126,12 @@ impl Narrate for Raft {
                 ])
             }
             Violation::StateMachineSafety { position, first, second, .. } => {
-                format!("{} and {} have applied different entries {}.", name(first), name(second), position.index)
+                format!(
+                    "{} and {} have applied different entries at index {}.",
+                    name(first),
+                    name(second),
+                    position.index
+                )
             }
             Violation::VotedTwice { server, term, first, second } => {
                 format!("{} voted for {} and for {} in term {term}.", name(server), name(first), name(second))
@@ -173,7 +178,7 @@ impl Narrate for Raft {
     }
 }
 
-/// `A has not been heard for 212 ms`, or the equivalent for a server that knows no leader.
+/// `Nothing has come from A for 212 ms`, or the equivalent for a server that knows no leader.
 fn describe_silence(
     context: &Context<'_>,
     event: &Event<Raft>,
@@ -182,9 +187,9 @@ fn describe_silence(
     leader: Option<ProcessId>,
 ) -> String {
     match leader {
-        Some(leader) => format!("{} has not been heard for {}", context.name(leader), format_span(silence)),
+        Some(leader) => format!("Nothing has come from {} for {}", context.name(leader), format_span(silence)),
         None if context.claimed_leaders_at(event.at).is_empty() => "Nobody leads".to_owned(),
-        None => format!("{} hears no leader", context.name(who)),
+        None => format!("{} hears from no leader", context.name(who)),
     }
 }
 
@@ -241,7 +246,9 @@ fn steps_down(
             return Narration::turning_point(text);
         }
         Some(_) => {
-            return Narration::turning_point(format!("{me} hears {from} again, and of term {term}, so it steps down."));
+            return Narration::turning_point(format!(
+                "{me} hears from {from} again and learns of term {term}, so it steps down."
+            ));
         }
         None => {}
     }
@@ -264,7 +271,7 @@ fn refuses_vote(
     let (me, candidate) = (context.name(who), context.name(candidate));
     match why {
         VoteRefusalReason::RecentLeaderContact { leader: Some(leader) } if leader != who => Narration::intermediate(
-            format!("{me} still hears {}, so it does not vote for {candidate}.", context.name(leader)),
+            format!("{me} still hears from {}, so it does not vote for {candidate}.", context.name(leader)),
         ),
         VoteRefusalReason::CandidateLogBehind { .. } => {
             Narration::intermediate(format!("{candidate}'s log is behind {me}'s, so {me} does not vote for it."))

@@ -40,7 +40,7 @@ impl Describe for Raft {
                 format!("{me} refuses {candidate} its vote in term {term}: {why}")
             }
             Note::AppendsOperation { index, term, op, .. } => {
-                format!("{me} takes in {op} as entry {index}, term {term}")
+                format!("{me} appends {op} as entry {index}, term {term}")
             }
             Note::AppendsNoOp { index, term } => format!("{me} begins term {term} with a no-op as entry {index}"),
             Note::StoresEntries { leader, first_index, last_position } if *first_index == last_position.index => {
@@ -66,7 +66,7 @@ impl Describe for Raft {
                     || format!("it has no entry {}", prev_log.index),
                     |term| format!("its entry {} is of term {term}, not {}", prev_log.index, prev_log.term),
                 );
-                format!("{me} refuses what {} sends: {conflict_term}", name(leader))
+                format!("{me} rejects {}'s entries: {conflict_term}", name(leader))
             }
             Note::CommitsEntries { first_index, last_index, copies: Some(copies), voter_count } => {
                 let what = if first_index == last_index { "it" } else { "them" };
@@ -86,12 +86,14 @@ impl Describe for Raft {
                 format!("{me} turns {} away: it knows no leader", name(&id.client))
             }
             Note::ClientSwitchesServer { server, after_timeout: true, .. } => {
-                format!("{me} has no answer and asks {}", name(server))
+                format!("{me} gets no answer, and tries {}", name(server))
             }
             Note::ClientSwitchesServer { server, after_timeout: false, .. } => {
-                format!("{me} is sent on and asks {}", name(server))
+                format!("{me} is redirected to {}", name(server))
             }
-            Note::ClientQueueFull { op } => format!("{me} drops {op}: {QUEUED_REQUESTS_MAX} operations wait already"),
+            Note::ClientQueueFull { op } => {
+                format!("{me} drops {op}: {QUEUED_REQUESTS_MAX} operations are already waiting")
+            }
             Note::StartsPreVote { term, .. } => format!("{me} asks whether it could win term {term}"),
             Note::GrantsPreVote { candidate, term } => {
                 format!("{me} would vote for {} in term {term}", name(candidate))
@@ -121,19 +123,22 @@ impl Describe for Raft {
                 )
             }
             Note::CompactsLog { last_included } => {
-                format!("{me} takes a snapshot up to {} and drops what it covers", entry(*last_included))
+                format!("{me} takes a snapshot up to {} and discards the entries that it covers", entry(*last_included))
             }
             Note::SendsSnapshot { to, last_included } => {
                 format!("{me} sends {} its snapshot up to {}: the log before is gone", name(to), entry(*last_included))
             }
             Note::InstallsSnapshot { leader, last_included } => {
-                format!("{me} takes {}'s snapshot up to {}", name(leader), entry(*last_included))
+                format!("{me} installs {}'s snapshot up to {}", name(leader), entry(*last_included))
             }
             Note::AdoptsMembership { index, membership } => {
-                format!("{me} follows the configuration of entry {index}: {}", configuration(names, *membership))
+                format!("{me} adopts the configuration of entry {index}: {}", configuration(names, *membership))
             }
             Note::CommitsMembership { index, membership } => {
-                format!("{me} has the configuration of entry {index} committed: {}", configuration(names, *membership))
+                format!(
+                    "{me} knows that the configuration of entry {index} is committed: {}",
+                    configuration(names, *membership)
+                )
             }
             Note::RevertsMembership { index: 0, membership } => {
                 format!("{me} goes back to the first configuration: {}", configuration(names, *membership))
@@ -143,7 +148,7 @@ impl Describe for Raft {
             }
             Note::BeginsLeaderTransfer { to } => format!("{me} begins to hand the leadership over to {}", name(to)),
             Note::SendsTimeoutNow { to } => format!("{me} tells {} to campaign: its log is complete", name(to)),
-            Note::AbortsLeaderTransfer { to } => format!("{me} leads on: {} did not take over in time", name(to)),
+            Note::AbortsLeaderTransfer { to } => format!("{me} stays leader: {} did not take over in time", name(to)),
             Note::RefusesAdminRequest { command, why } => {
                 format!("{me} does not {}: {}", describe_admin(names, command), admin_refused(names, *why))
             }
@@ -151,28 +156,33 @@ impl Describe for Raft {
                 format!("{me} holds {}'s read: nothing of its own term is committed yet", name(&id.client))
             }
             Note::ChecksLeadershipForRead { id, heartbeat_round: round, lease_expired: false } => {
-                format!("{me} makes sure that it still leads, with round {round}, for {}'s read", name(&id.client))
+                format!(
+                    "{me} checks that it still leads, with heartbeat round {round}, for {}'s read",
+                    name(&id.client)
+                )
             }
             Note::ChecksLeadershipForRead { id, heartbeat_round: round, lease_expired: true } => {
                 let client = name(&id.client);
-                format!("{me} has no lease and makes sure with round {round} that it still leads, for {client}'s read")
+                format!(
+                    "{me} has no lease, so it checks with heartbeat round {round} that it still leads, for {client}'s read"
+                )
             }
             Note::ServesRead { id, mode, applied_index } => {
                 let applied_index = match applied_index {
-                    0 => "nothing applied".to_owned(),
-                    _ => format!("what it has applied, up to entry {applied_index}"),
+                    0 => "before it has applied any entry".to_owned(),
+                    _ => format!("as of log entry {applied_index}"),
                 };
-                format!("{me} answers {}'s read {}, with {applied_index}", name(&id.client), read_by(*mode))
+                format!("{me} answers {}'s read {}, {applied_index}", name(&id.client), read_by(*mode))
             }
             Note::AnswersDuplicateOp { id } => {
-                format!("{me} answers {} again: this was applied before", name(&id.client))
+                format!("{me} recognises {}'s retry as already applied, and repeats its answer", name(&id.client))
             }
             Note::RejectsOperation { id, why } => {
                 let why = match why {
                     OpRejectReason::TransferringLeadership { to } => format!("it is handing over to {}", name(to)),
                     OpRejectReason::TooManyUncommitted => "too many entries wait to be committed".to_owned(),
                 };
-                format!("{me} puts {} off: {why}", name(&id.client))
+                format!("{me} rejects {}'s request for now: {why}", name(&id.client))
             }
         }
     }
@@ -220,22 +230,23 @@ impl Describe for Raft {
             Timer::DelayedFsync => format!("{me}'s next fsync is due"),
             Timer::NextClientOp => format!("{me}'s next write is due"),
             Timer::ClientRetry => format!("{me} has waited {after} for an answer"),
-            Timer::ClientOpTimeout => format!("{me}'s patience ends after {after}"),
+            Timer::ClientOpTimeout => format!("{me}'s request times out after {after}"),
         }
     }
 
     fn describe_violation(names: &Names, violation: &Violation) -> String {
         let name = |id: &ProcessId| names.of(*id);
+        let entry = |at: LogPosition| format!("entry {} (term {})", at.index, at.term);
         match violation {
             Violation::ElectionSafety { term, first, second } => {
-                format!("{} leads term {term}, and {} led it before", name(second), name(first))
+                format!("{} leads term {term}, although {} has already won that term", name(second), name(first))
             }
             Violation::LeaderAppendOnly { leader, term, previous_last_entry: had, term_now_at_index: has } => {
                 let has = has.map_or_else(|| "it has none".to_owned(), |has| format!("it has one of term {has}"));
                 format!("{}, leader of term {term}, had {}, and now {has} there", name(leader), entry(*had))
             }
             Violation::LogMatching { position, first, second } => {
-                format!("{} and {} both have {}, and differ before it", name(first), name(second), entry(*position))
+                format!("{} and {} both have {}, but differ before it", name(first), name(second), entry(*position))
             }
             Violation::LeaderCompleteness { leader, term, missing_entry: lacks, committed_by, commit_term } => {
                 let (leader, lacks, by) = (name(leader), entry(*lacks), name(committed_by));
@@ -243,17 +254,28 @@ impl Describe for Raft {
             }
             Violation::StateMachineSafety { position, first, second, conflicting_term: other_term } => {
                 let (first, second) = (name(first), name(second));
-                format!("{first} applied {}, and {second} applies one of term {other_term} there", entry(*position))
+                format!(
+                    "{first} applied {}, but {second} applies an entry of term {other_term} in its place",
+                    entry(*position)
+                )
             }
             Violation::VotedTwice { server: who, term, first, second } => {
-                format!("{} votes for {} in term {term}, and voted for {} before", name(who), name(second), name(first))
+                format!(
+                    "{} votes for {} in term {term}, but has already voted for {}",
+                    name(who),
+                    name(second),
+                    name(first)
+                )
             }
             Violation::CommitIndexDecreased { server, from, to } => {
-                format!("{} knew the log to be committed up to entry {from}, and now only up to {to}", name(server))
+                format!("{}'s commit index falls from {from} to {to}", name(server))
             }
             Violation::NotAppliedExactlyOnce { server, applied_index, applied_ops, distinct_ops } => {
                 let distinct_ops = count_with_noun(*distinct_ops, "operation");
-                format!("of {distinct_ops} up to entry {applied_index}, {applied_ops} took effect at {}", name(server))
+                format!(
+                    "{} should have applied {distinct_ops} by entry {applied_index}, but has applied {applied_ops}",
+                    name(server)
+                )
             }
             Violation::StaleRead { server, client, mode, missing_entry, commit_index_at_start: asked } => format!(
                 "{} answers {}'s read {} without {}, although entries up to {asked} were committed when it was asked",
@@ -306,10 +328,10 @@ fn vote_refused(names: &Names, who: ProcessId, candidate: ProcessId, why: VoteRe
             format!("it hears from {}, which leads", names.of(leader))
         }
         VoteRefusalReason::RecentLeaderContact { leader: None } => {
-            "it came up so lately that a leader may count on it".to_owned()
+            "it started so recently that a leader's lease may still depend on it".to_owned()
         }
         VoteRefusalReason::CandidateLogBehind { candidate_last, voter_last } => {
-            format!("{}'s log {}, its own {}", names.of(candidate), end(candidate_last), end(voter_last))
+            format!("{}'s log {}, but its own {}", names.of(candidate), end(candidate_last), end(voter_last))
         }
     }
 }
@@ -331,17 +353,21 @@ fn admin_refused(names: &Names, why: AdminRefusalReason) -> String {
     }
 }
 
-/// `A, B and C vote`, or `A and B vote, together with A, B and C until now`.
+/// `A, B and C vote`, or `A and B vote, while D is a learner`.
 fn configuration(names: &Names, membership: Membership) -> String {
     let list = |members: Members| names.join_with_and(&members.iter().collect::<Vec<_>>());
     let verb = if membership.voters.len() == 1 { "votes" } else { "vote" };
     let mut words = format!("{} {verb}", list(membership.voters));
     if membership.is_joint() {
-        words = format!("{} and, apart, {} have to agree", list(membership.old_voters), list(membership.voters));
+        words = format!(
+            "both a majority of {} and a majority of {} have to agree",
+            list(membership.old_voters),
+            list(membership.voters)
+        );
     }
     if !membership.learners.is_empty() {
-        let verb = if membership.learners.len() == 1 { "learns" } else { "learn" };
-        words = format!("{words}, {} {verb}", list(membership.learners));
+        let role = if membership.learners.len() == 1 { "is a learner" } else { "are learners" };
+        words = format!("{words}, while {} {role}", list(membership.learners));
     }
     words
 }

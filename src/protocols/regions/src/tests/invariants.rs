@@ -51,7 +51,7 @@ fn check(breaks: fn(&mut BrokenRegionsRules), invariant: &str, facts: &str, mut 
 fn each_broken_rule_violates_its_invariant() {
     let few = RegionsConfig { initial_stock: 6, ..serving() };
     check(|rules| rules.sell_during_partition = true, "Stock never below zero", "below zero", shop(few));
-    check(|rules| rules.merge_counters_by_max = true, "No like is lost", "likes and counts", shop(serving()));
+    check(|rules| rules.merge_counters_by_max = true, "No like is lost", "likes, but counts", shop(serving()));
     check(
         |rules| rules.drop_conflicts_silently = true,
         "Conflicts are counted",
@@ -64,7 +64,12 @@ fn each_broken_rule_violates_its_invariant() {
         "know the same, and profile is",
         shop(serving()),
     );
-    check(|rules| rules.ack_before_majority = true, "One history", "is settled, and 1 have it, not 3", shop(serving()));
+    check(
+        |rules| rules.ack_before_majority = true,
+        "One history",
+        "is committed with 1 of the 3 copies",
+        shop(serving()),
+    );
 
     let tokens = RegionsConfig { session_mode: SessionMode::CausalToken, ..serving() };
     let mut round_robin = shop(tokens);
@@ -74,7 +79,12 @@ fn each_broken_rule_violates_its_invariant() {
         ..sim::LinkOverride::default()
     };
     round_robin.network.links = vec![(A, B, slow), (B, A, slow)];
-    check(|rules| rules.ignore_session_token = true, "Read your writes", "does not see what it wrote", round_robin);
+    check(
+        |rules| rules.ignore_session_token = true,
+        "Read your writes",
+        "an earlier write of the same client is missing",
+        round_robin,
+    );
 
     let mut silent = shop(serving());
     // At first, A's messages arrive but messages to A do not.
@@ -85,8 +95,8 @@ fn each_broken_rule_violates_its_invariant() {
     silent.clients = vec![patient];
     check(
         |rules| rules.refuse_on_forward_timeout = true,
-        "Refused means not done",
-        "was told that its operation is refused",
+        "No effect after refusal",
+        "was told that the request was refused",
         silent,
     );
 }

@@ -18,29 +18,29 @@ fn notes_read_as_sentences() {
     let id = OpId { client: CLIENT, seq: 4 };
     let buy = || Op::Take { key: "stock".to_owned(), count: 2 };
     for (note, sentence) in [
-        (Note::BootedOrRecovered { region: Region::East, is_home: true }, "C is the home, in the east"),
+        (Note::BootedOrRecovered { region: Region::East, is_home: true }, "C is the home node, in the east"),
         (Note::PeersUnreachable { peers: Members::first_n(2), home: None }, "C does not hear from A and B any more"),
         (
             Note::PeersUnreachable { peers: Members::first_n(1), home: Some(ProcessId(0)) },
-            "C does not hear from A any more; A is the home",
+            "C does not hear from A any more; A is the home node",
         ),
-        (Note::PeerBecameReachable { peer: ProcessId(0), is_home: true }, "C hears from the home A again"),
+        (Note::PeerBecameReachable { peer: ProcessId(0), is_home: true }, "C hears from the home node A again"),
         (
             Note::OpForwarded { id, op: buy(), to: ProcessId(1), home: ProcessId(0) },
-            "C passes c1's stock − 2 on by way of B, which reaches the home",
+            "C forwards c1's stock − 2 through B, which can reach the home node",
         ),
         (
             Note::OpRefused { id, op: buy(), why: RefusalReason::HomeUnreachable { home: ProcessId(0) } },
-            "C refuses c1's stock − 2: it does not reach the home A",
+            "C refuses c1's stock − 2: it can't reach the home node A",
         ),
         (
             Note::CommittedByMajority { first_index: 3, last_index: 4, copies: 3, node_count: 5 },
-            "C settles number 3 to 4 of its order: 3 of 5 have it",
+            "C commits operations 3 to 4: 3 of 5 have it",
         ),
-        (Note::StockOversold { quantity: 1 }, "C finds 1 piece sold too many: a conflict on stock"),
+        (Note::StockOversold { quantity: 1 }, "C finds that the stock is oversold by 1 item"),
         (
             Note::WriteConflict { key: "profile".to_owned(), kept: Some("x1".to_owned()), lost: None },
-            "C finds a conflict on profile: x1 wins, and nothing did not know of it",
+            "C finds a conflict on profile: x1 wins over the concurrent deletion",
         ),
     ] {
         assert_eq!(Regions::describe_note(&names, C, &note), sentence);

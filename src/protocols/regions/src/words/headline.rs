@@ -30,11 +30,13 @@ impl Narrate for Regions {
             }
             Note::OpForwarded { id, to, home, .. } if to != home => {
                 let (client, to, home) = (name(&id.client), name(to), name(home));
-                Narration::intermediate(format!("{me} can't reach {home}, so it asks by way of {to} for {client}."))
+                Narration::intermediate(format!(
+                    "{me} can't reach {home}, so it sends {client}'s request through {to}."
+                ))
             }
             Note::WaitingForSessionToken { id, .. } => {
                 let client = name(&id.client);
-                Narration::intermediate(format!("{client} has seen more than {me} knows of, so it has to wait."))
+                Narration::intermediate(format!("{me} is behind what {client} has already seen, so the request waits."))
             }
             Note::WriteConflict { key, .. } if is_overwritten_routinely(scene, event, key) => Narration::turning_point(
                 format!("{} changed {key} independently, which caused a conflict.", writers(scene, event)),
@@ -49,9 +51,9 @@ impl Narrate for Regions {
                 format!("{} changed {key}: one change is shown, the other kept beside it.", writers(scene, event)),
             ])),
             Note::StockOversold { quantity } => {
-                let quantity = count_with_noun(*quantity, "piece");
+                let quantity = count_with_noun(*quantity, "item");
                 Narration::turning_point(format!(
-                    "{} sold the same stock: {quantity} that they sold never existed.",
+                    "{} sold the same stock, so it is oversold by {quantity}.",
                     writers(scene, event)
                 ))
             }

@@ -3,8 +3,8 @@
 mod headline;
 
 use model::client::QUEUED_REQUESTS_MAX;
-use model::words::{Describe, Names, count_with_noun, describe_admin, format_span_rounded};
-use sim::{ProcessId, Protocol as _, Span};
+use model::words::{Describe, Names, count_with_noun, describe_admin, format_span_rounded, request_noun};
+use sim::{OpId, ProcessId, Protocol as _, Span};
 
 use crate::invariants::Violation;
 use crate::note::RefusalReason;
@@ -14,23 +14,26 @@ impl Describe for Regions {
     fn describe_note(names: &Names, who: ProcessId, note: &Note) -> String {
         let me = names.of(who);
         let name = |id: &ProcessId| names.of(*id);
+        let request = |id: &OpId, op| format!("{}'s {}", name(&id.client), request_noun(op));
         match note {
             Note::RecoveryStarted => {
                 format!("{me}'s disk is empty: it serves nobody before it has caught up with all others")
             }
-            Note::BootedOrRecovered { region, is_home: true } => format!("{me} is the home, in the {}", region.name()),
+            Note::BootedOrRecovered { region, is_home: true } => {
+                format!("{me} is the home node, in the {}", region.name())
+            }
             Note::BootedOrRecovered { region, is_home: false } => format!("{me} serves in the {}", region.name()),
             Note::PeersUnreachable { peers, home } => {
                 let others = names.join_with_and(&peers.iter().collect::<Vec<_>>());
-                let home = home.map_or_else(String::new, |home| format!("; {} is the home", name(&home)));
+                let home = home.map_or_else(String::new, |home| format!("; {} is the home node", name(&home)));
                 format!("{me} does not hear from {others} any more{home}")
             }
             Note::PeerBecameReachable { peer, is_home } => {
                 format!("{me} hears from {}{} again", the_home(*is_home), name(peer))
             }
-            Note::ServedLocally { id, op, .. } => format!("{me} serves {}'s {op} by itself", name(&id.client)),
+            Note::ServedLocally { id, op, .. } => format!("{me} serves {} locally, without agreement", request(id, op)),
             Note::SequencedByHomeNode { entry_id, id, op, .. } => {
-                format!("{me} puts {}'s {op} in order, as number {}", name(&id.client), entry_id.seq)
+                format!("{me} sequences {} as operation {}", request(id, op), entry_id.seq)
             }
             Note::EntriesReceived { from, only_op: Some(op), .. } => format!("{me} learns of {op} from {}", name(from)),
             Note::EntriesReceived { from, first_index, last_index: last, only_op: None } => {
@@ -38,51 +41,54 @@ impl Describe for Regions {
             }
             Note::CommittedByMajority { first_index, last_index: last, copies, node_count } => {
                 let verb = if *copies == 1 { "has" } else { "have" };
-                format!(
-                    "{me} settles number {} of its order: {copies} of {node_count} {verb} it",
-                    span(*first_index, *last)
-                )
+                format!("{me} commits {}: {copies} of {node_count} {verb} it", operations(*first_index, *last))
             }
             Note::CommittedEntriesApplied { first_index, last_index } => {
-                format!("{me} lets number {} of the order take effect", span(*first_index, *last_index))
+                format!("{me} applies {}", operations(*first_index, *last_index))
             }
             Note::EntriesReplicatedOrCommitted { first_index: first, last_index: last } => {
                 let (what, verb) = if first == last { ("entry", "is") } else { ("entries", "are") };
-                format!("{me} knows that {what} {} of its log {verb} settled or known everywhere", span(*first, *last))
+                format!(
+                    "{me} knows that {what} {} of its log {verb} committed or known everywhere",
+                    span(*first, *last)
+                )
             }
             Note::OpForwarded { id, op, to, home } if to == home => {
-                format!("{me} passes {}'s {op} on to the home {}", name(&id.client), name(to))
+                format!("{me} forwards {} to the home node {}", request(id, op), name(to))
             }
             Note::OpForwarded { id, op, to, .. } => {
-                format!("{me} passes {}'s {op} on by way of {}, which reaches the home", name(&id.client), name(to))
+                format!("{me} forwards {} through {}, which can reach the home node", request(id, op), name(to))
             }
             Note::OpRefused { id, op, why } => {
-                format!("{me} refuses {}'s {op}: {}", name(&id.client), describe_refusal(names, *why))
+                format!("{me} refuses {}: {}", request(id, op), describe_refusal(names, *why))
             }
             Note::PreconditionFailed { id, op, actual_value } => {
-                format!("{me} does not do {}'s {op}: it finds {}", name(&id.client), value(actual_value.as_deref()))
+                format!("{me} declines {}: it finds {}", request(id, op), value(actual_value.as_deref()))
             }
             Note::WaitingForSessionToken { id, op } => {
-                let client = name(&id.client);
-                format!("{me} lets {client}'s {op} wait: it has not heard of all that {client} has seen")
+                format!("{me} makes {} wait: it is behind what {} has already seen", request(id, op), name(&id.client))
             }
             Note::ReadServed { id, key, value: found } => {
                 let (client, found) = (name(&id.client), value(found.as_deref()));
-                format!("{me} answers {client}'s read of {key} with what it knows: {found}")
+                format!("{me} answers {client}'s read of {key} from its own copy: {found}")
             }
-            Note::RetryDeduplicated { id } => format!("{me} answers {} again: this was done before", name(&id.client)),
+            Note::RetryDeduplicated { id } => {
+                format!("{me} recognises {}'s retry as a duplicate, and repeats its answer", name(&id.client))
+            }
             Note::WriteConflict { key, kept, lost } => {
-                let (kept, lost) = (value(kept.as_deref()), value(lost.as_deref()));
-                format!("{me} finds a conflict on {key}: {kept} wins, and {lost} did not know of it")
+                let (kept, lost) = (value(kept.as_deref()), lost.as_deref().unwrap_or("deletion"));
+                format!("{me} finds a conflict on {key}: {kept} wins over the concurrent {lost}")
             }
             Note::StockOversold { quantity } => {
-                format!("{me} finds {} sold too many: a conflict on stock", count_with_noun(*quantity, "piece"))
+                format!("{me} finds that the stock is oversold by {}", count_with_noun(*quantity, "item"))
             }
             Note::AdminCommandRefused { admin } => {
-                format!("{me} does not {}: nobody asks for that here", describe_admin(names, admin))
+                format!("{me} does not {}: this system doesn't support that", describe_admin(names, admin))
             }
-            Note::ClientSwitchedServer { server, .. } => format!("{me} has no answer and asks {}", name(server)),
-            Note::ClientQueueFull { op } => format!("{me} drops {op}: {QUEUED_REQUESTS_MAX} operations wait already"),
+            Note::ClientSwitchedServer { server, .. } => format!("{me} gets no answer, and tries {}", name(server)),
+            Note::ClientQueueFull { op } => {
+                format!("{me} drops {op}: {QUEUED_REQUESTS_MAX} operations are already waiting")
+            }
         }
     }
 
@@ -93,7 +99,7 @@ impl Describe for Regions {
                 [one] => format!("{kind} of {one}"),
                 many => format!("{kind} of {}", count_with_noun(many.len() as u64, "operation")),
             },
-            Message::EntriesAck { stored_index } => format!("{kind} up to number {stored_index} of the order"),
+            Message::EntriesAck { stored_index } => format!("reply “{kind} up to operation {stored_index}”"),
             Message::ForwardRequest { id, op, .. } => format!("{kind} of {}'s {op}", names.of(id.client)),
             Message::ForwardResponse { id, .. } => format!("{kind} for {}", names.of(id.client)),
             Message::Request { op, .. } => format!("{kind} {op}"),
@@ -104,10 +110,10 @@ impl Describe for Regions {
     fn describe_timer(names: &Names, who: ProcessId, timer: Timer, after: Span) -> String {
         let (me, after) = (names.of(who), format_span_rounded(after));
         match timer {
-            Timer::Heartbeat => format!("{me}'s next beat is due, {after} after the last"),
+            Timer::Heartbeat => format!("{me}'s next heartbeat is due, {after} after the last"),
             Timer::ClientNextOp => format!("{me}'s next request is due"),
             Timer::ClientRetry => format!("{me} has waited {after} for an answer"),
-            Timer::ClientGiveUp => format!("{me}'s patience ends after {after}"),
+            Timer::ClientGiveUp => format!("{me}'s request times out after {after}"),
         }
     }
 
@@ -122,13 +128,13 @@ impl Describe for Regions {
                 )
             }
             Violation::TotalOrderDiverged { index, node } => {
-                format!("{} has something else as number {index} of the order than the home had", name(node))
+                format!("{}'s operation {index} differs from the one that was agreed on", name(node))
             }
             Violation::CommittedWithoutMajority { index, copies, majority } => {
-                format!("number {index} of the order is settled, and {copies} have it, not {majority}")
+                format!("operation {index} is committed with {copies} of the {majority} copies that it needs")
             }
             Violation::LikesLost { node, counted, expected } => {
-                format!("{} has heard of {expected} likes and counts {counted}", name(node))
+                format!("{} has heard of {expected} likes, but counts {counted}", name(node))
             }
             Violation::ReplicasDiverged { first, second, key, first_value, second_value } => {
                 let (first_value, second_value) = (value(first_value.as_deref()), value(second_value.as_deref()));
@@ -143,10 +149,10 @@ impl Describe for Regions {
                 format!("{} has heard of {conflicts} on {key} and counts {counted}", name(node))
             }
             Violation::ReadMissedOwnWrite { client, node } => {
-                format!("{} reads at {} and does not see what it wrote before", name(client), name(node))
+                format!("{} reads at {}, but an earlier write of the same client is missing", name(client), name(node))
             }
             Violation::RefusedButExecuted { client, node } => {
-                format!("{} was told that its operation is refused, and {} has it", name(client), name(node))
+                format!("{} was told that the request was refused, but {} has applied it", name(client), name(node))
             }
         }
     }
@@ -156,18 +162,23 @@ fn value(value: Option<&str>) -> &str {
     value.unwrap_or("nothing")
 }
 
+/// `operation 3` or `operations 3 to 5`.
+fn operations(first: u64, last: u64) -> String {
+    [if first == last { "operation " } else { "operations " }, &span(first, last)].concat()
+}
+
 /// `3` or `3 to 5`.
 fn span(first: u64, last: u64) -> String {
     if first == last { first.to_string() } else { format!("{first} to {last}") }
 }
 
 fn the_home(home: bool) -> &'static str {
-    if home { "the home " } else { "" }
+    if home { "the home node " } else { "" }
 }
 
 fn describe_refusal(names: &Names, why: RefusalReason) -> String {
     match why {
-        RefusalReason::HomeUnreachable { home } => format!("it does not reach the home {}", names.of(home)),
+        RefusalReason::HomeUnreachable { home } => format!("it can't reach the home node {}", names.of(home)),
         RefusalReason::NoMajority => "a majority is out of reach".to_owned(),
         RefusalReason::UnsupportedOpForKey => "that can't be done to this key".to_owned(),
         RefusalReason::ForwardTimedOut => "it has no answer to what it passed on".to_owned(),
