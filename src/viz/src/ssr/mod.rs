@@ -9,5 +9,8 @@ pub(crate) mod layout_test;
 #[cfg(feature = "ssr")]
 pub(crate) mod poster;
 pub mod rows;
+#[cfg(test)]
+#[cfg(feature = "ssr")]
+mod sentence_test;
 #[cfg(feature = "ssr")]
 pub(crate) mod skeleton;
