@@ -117,6 +117,6 @@ describe('the reader’s own change', () => {
       () => plate.spot('[data-client]'),
       ([moved]) => Math.abs(moved - x) > 100,
     );
-    assert.equal(await plate.root.locator('[data-cut]').count(), 0);
+    assert.equal(await plate.root.locator('[data-cut]:not([data-cut="none"])').count(), 0);
   });
 });

@@ -119,6 +119,15 @@ fn sentences_call_a_promised_invariant_by_the_promises_name() {
 }
 
 #[test]
+fn phrases_for_earlier_names_and_wordings_still_apply() {
+    let text = "protocol = 'raft'\nnodes = ['A']\nstake.phrases = { 'Book and till' = 'Books', 'You hold up ' = 'You stall ' }";
+    let (_, lesson_text) = course::lab_file::parse_with_lesson_text("a.toml", text).unwrap();
+    for (today, own) in [("No lost payout", "Books"), ("You delay ", "You stall ")] {
+        assert!(lesson_text.stake.people.phrases.contains(&(today.to_owned(), own.to_owned())), "{today}");
+    }
+}
+
+#[test]
 fn failing_designs_are_found_broken_and_their_fixes_survive() {
     let mut failures = Vec::new();
     for line in expectations() {

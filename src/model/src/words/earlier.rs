@@ -2,12 +2,20 @@
 //!
 //! Each pair is today's words and the words that they replaced. In both, `{name}` stands for any text.
 
+use super::pattern::replace_pattern;
+
 /// Stands for a number that today's sentence leaves out. Any number in a quote matches it.
 pub(super) const ANY_NUMBER: char = '\0';
 
 /// Returns today's name of an invariant, given that name or an earlier one.
 pub fn current_invariant_name(name: &str) -> &str {
     INVARIANT_NAMES.iter().find(|(_, earlier)| *earlier == name).map_or(name, |(today, _)| today)
+}
+
+/// Returns a part of a generated sentence as it reads today, given that wording or the previous one.
+pub fn current_wording(words: &str) -> String {
+    let renamed = current_invariant_name(words).to_owned();
+    PREVIOUS_WORDS.iter().rev().fold(renamed, |words, (today, earlier)| replace_pattern(&words, earlier, today))
 }
 
 pub(super) const INVARIANT_NAMES: &[(&str, &str)] = &[

@@ -22,7 +22,7 @@ use sim::{
 };
 
 use self::author::Author;
-pub use self::earlier::current_invariant_name;
+pub use self::earlier::{current_invariant_name, current_wording};
 use self::format::{distance, format_setting};
 use self::op::{completed, describe_task_outcome, invoked};
 pub use self::pattern::replace_pattern;

@@ -212,7 +212,8 @@ describe('the challenge “Two leaders for five seconds”', () => {
       await hand.press(plate, plate.button('play'));
       await goTo(plate, 1_500, hand);
       const { leader, small, large } = sides(await plate.state());
-      await hand.cut(plate, [leader]);
+      assert.ok(await plate.button('cut').isDisabled(), 'no cut is offered');
+      await hands.keyboard.cut(plate, [leader]);
       assert.match(await said(plate).innerText(), /The solution is playing\. Start again to take over\./);
       assert.ok(Object.values((await plate.state()).links).every((cut) => cut === 'none'), 'nothing was cut');
       await goTo(plate, 2_000, hand);

@@ -3,6 +3,7 @@
 use core::cmp::Reverse;
 
 use labs::{Holdings, Inventory, Ledger, People, Stake, Tally};
+use model::words::{current_invariant_name, current_wording};
 use registry::Scenario;
 use sim::{Action, ProcessId, Time};
 use toml::Spanned;
@@ -45,7 +46,10 @@ pub(crate) fn resolve(parsed: &ParsedLab<'_>, scenario: &Scenario) -> Stake {
     // Sentences quote an invariant's name. In a lab that promises it, it has the promise's.
     if let Some(promise) = &parsed.spec.promise {
         let quoted = |name: &str| ["“", name.trim().trim_end_matches('.'), "”"].concat();
-        let renamed = promise.invariants.iter().map(|name| (quoted(name.get_ref()), quoted(promise.text.get_ref())));
+        let renamed = promise
+            .invariants
+            .iter()
+            .map(|name| (quoted(current_invariant_name(name.get_ref())), quoted(promise.text.get_ref())));
         stake.people.phrases.splice(..0, renamed);
     }
     picture::apply_defaults(&mut stake, scenario);
@@ -91,6 +95,10 @@ impl StakeResolver<'_> {
             .iter()
             .map(|(original, replacement)| (original.clone(), replacement.get_ref().clone()))
             .collect();
+        // A phrase that was written for an earlier wording goes on applying.
+        let reworded = phrases.iter().map(|(original, replacement)| (current_wording(original), replacement.clone()));
+        let reworded: Vec<_> = reworded.filter(|(original, _)| !spec.phrases.contains_key(original)).collect();
+        phrases.extend(reworded);
         // A phrase must be replaced before any shorter phrase that it contains, or that has placeholders for its words.
         let literal_len = |phrase: &str| phrase.split(['{', '}']).step_by(2).map(str::len).sum::<usize>();
         phrases.sort_by_key(|(original, _)| Reverse(literal_len(original)));

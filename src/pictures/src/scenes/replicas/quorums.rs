@@ -92,7 +92,7 @@ impl ReplicaScene {
 fn response_wordings(op: &QuorumOp, response: &QuorumResponse) -> [String; 2] {
     match &response.versions[..] {
         _ if op.is_write => ["acked".to_owned(), "ack".to_owned()],
-        [] => ["nothing".to_owned(), "nil".to_owned()],
+        [] => ["nothing".to_owned(), "none".to_owned()],
         [only] => [only.value.clone(), only.value.clone()],
         siblings => [format!("{} values", siblings.len()), format!("{}×", siblings.len())],
     }

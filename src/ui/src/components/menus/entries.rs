@@ -80,6 +80,13 @@ pub(super) fn Entry(
         let action = action.run(()).ok()?;
         lab.with(|state| state.refusal_for(&action).map(|why| (state.refusal_of_faults().as_ref() == Some(&why), why)))
     });
+    // While the reader types, the menu says why the value can't be used.
+    Effect::new(move |has_opened: Option<()>| {
+        let why = refusal.get().filter(|(is_general, _)| !is_general).map(|(_, why)| why);
+        if submit && has_opened.is_some() {
+            error.set(why.unwrap_or_default());
+        }
+    });
     let is_hidden = move || !when.get() || refusal.read().as_ref().is_some_and(|(is_general, _)| *is_general);
     view! {
         <button class="btn" type=if submit { "submit" } else { "button" } data-act=id hidden=is_hidden

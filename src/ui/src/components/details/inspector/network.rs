@@ -60,8 +60,8 @@ fn link_direction_table(
         fact_row("carries", carries),
         fact_row("latency", latency),
         fact_row("lost", percent(quality.loss)),
-        fact_row("doubled", percent(quality.duplication)),
-        fact_row("held back", percent(quality.reordering)),
+        fact_row("duplicated", percent(quality.duplication)),
+        fact_row("reordered", percent(quality.reordering)),
     ];
     fact_table((name(from), " to ", name(to)), if changed.is_some() { "changed since the start" } else { "" }, rows)
 }
