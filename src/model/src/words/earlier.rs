@@ -39,6 +39,7 @@ pub(super) const PREVIOUS_WORDS: &[(&str, &str)] = &[
     // Actions
     ("have their {timer} timers run out early", "run out of patience early, by their {timer} timers"),
     ("has its {timer} timer run out early", "runs out of patience early, by its {timer} timer"),
+    ("taken {n} from ", "taken {n} of "),
     (" wipe ", " empty "),
     (" wipes ", " empties "),
     (" restore {a} to normal speed", " make {a} as fast as at first"),
