@@ -125,9 +125,9 @@ pub trait RunQueries {
     /// Returns the events of the reader's actions in an inclusive time range, oldest first.
     fn reader_actions(&self, from: Time, to: Time) -> Vec<EventView>;
 
-    /// Returns the first event up to the cursor in which a cut or a crash loses a message, or a pause or a slowdown
-    /// holds one up.
-    fn first_message_stopped_by(&self, fault: EventId) -> Option<EventId>;
+    /// Returns the first event from `since` to the cursor in which a cut or a crash loses a message, or a pause or a
+    /// slowdown holds one up. Its text leaves out the protocol's name for the message.
+    fn first_message_stopped_by(&self, fault: EventId, since: Time) -> Option<EventView>;
 
     /// Describes an action in the infinitive, and a request in the protocol's own words.
     fn describe_action(&self, action: &Action<Op>) -> String;

@@ -16,7 +16,8 @@ use crate::settings::LiveSetting;
 use crate::validation;
 use crate::view::scene::{SceneKind, SceneView};
 use crate::view::{
-    BusinessImpact, CauseStep, Diagram, Hop, ImpactQuery, LogCell, LogEntryEvents, ServerRequests, Summary, View,
+    BusinessImpact, CauseStep, Diagram, EventView, Hop, ImpactQuery, LogCell, LogEntryEvents, ServerRequests, Summary,
+    View,
 };
 
 const LOADED: &str = "the page loads a protocol's code before it uses it";
@@ -173,8 +174,8 @@ impl<C: AnyConfig> Run<C> {
         #[cfg(not(split))] fn memory_usage(&self) -> crate::playback::MemoryUsage;
         #[cfg(not(split))] fn trace_hash(&self) -> u64;
         fn check_action(&self, action: &Action<Op>) -> Result<(), Refusal>;
-        fn reader_actions(&self, from: Time, to: Time) -> Vec<crate::view::EventView>;
-        fn first_message_stopped_by(&self, fault: EventId) -> Option<EventId>;
+        fn reader_actions(&self, from: Time, to: Time) -> Vec<EventView>;
+        fn first_message_stopped_by(&self, fault: EventId, since: Time) -> Option<EventView>;
         fn describe_action(&self, action: &Action<Op>) -> String;
         fn sequence(&self) -> Option<crate::view::sequence::Sequence>;
         fn handler_step(&self, message: sim::MsgId) -> Option<crate::view::sequence::Step>;

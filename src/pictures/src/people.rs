@@ -28,7 +28,9 @@ pub fn with_client_names(text: &str, names: &[String], people: &People) -> Strin
     }
     let phrases = people.phrases.iter().filter(|(generated, _)| !is_name(generated));
     let replace_phrases = |text: String| {
-        phrases.fold(text, |text, (generated, replacement)| replace_pattern(&text, generated, replacement))
+        let text = phrases.fold(text, |text, (generated, replacement)| replace_pattern(&text, generated, replacement));
+        // A story's name may be a plural.
+        text.replace("s's ", "s' ")
     };
     let first_word = text.split(|c: char| !c.is_alphanumeric()).next().unwrap_or_default();
     match rewritten.split_at_checked(1) {
@@ -78,6 +80,7 @@ mod tests {
     fn a_phrase_for_a_process_replaces_its_name_in_sentences_only() {
         let cases = [
             ("c1's calls fail. c1 waits for c12.", "The client's calls fail. The client waits for c12."),
+            ("Customers's request fails", "Customers' request fails"),
             ("S turns c1 away", "S turns the client away"),
             ("Client c1", "Client c1"),
             ("c1", "c1"),

@@ -194,7 +194,7 @@ impl Snapshot {
     }
 
     /// Whether these servers are enough to elect a leader, by the protocol's rule.
-    pub(crate) fn is_quorum(&self, servers: Members) -> bool {
+    pub fn is_quorum(&self, servers: Members) -> bool {
         let all = Members::first_n(self.view.nodes.len() as u8);
         let voters = self.membership().map_or(all, |members| members.deciding_voters(servers));
         servers.intersection(voters).len() >= self.view.quorum_size_rule.size(voters.len())

@@ -108,13 +108,13 @@ describe('an attack', () => {
     assert.match(await onCommandLine(page, root, 'oversold'), /own run breaks .* never sells more lamps/);
 
     await root.locator('.control[data-key="regions.stock"] button').last().click();
-    await verdict(root, /changed the lab/);
+    await verdict(root, /no longer shows the run/);
     await button(root, 'Attack again').click();
     assert.equal(await verdict(root, /^Survived/), 'Survived 200 runs. That’s evidence, not proof.');
     assert.equal(await checked(), 'Checked: The shop never sells more lamps than it has.');
 
     await root.locator('.control:not([data-key="regions.stock"]) button[aria-pressed="false"]').first().click();
-    await verdict(root, /changed the lab/);
+    await verdict(root, /no longer shows the run/);
     assert.equal(await page.locator('#one-edit .to-attack').count(), 0);
     assert.deepEqual(record.errors, []);
     await context.close();

@@ -5,7 +5,7 @@ use sim::{Event, EventId, EventKind, Time};
 use super::{CompletedOp, Narrate, Narration, NarrationContext, first_fitting_text, format_span};
 use crate::op::{Op, OpRecord, Outcome};
 use crate::record::Record;
-use crate::words::{describe_setting_change, join_with_and};
+use crate::words::{describe_setting_change, join_with_and, quote_if_word};
 
 /// The headline while nothing goes wrong.
 pub const NO_FAILURES_HEADLINE: &str = "No request has failed so far.";
@@ -107,7 +107,9 @@ pub fn outcome_sentence(me: &str, op: &Op, outcome: &Outcome) -> String {
     let text = match (outcome, op) {
         (Outcome::Value(Some(number)), Op::Put { .. }) => format!("{me} has created {key}{number}."),
         (Outcome::Value(None), _) => format!("{me} reads {key} and finds nothing."),
-        (Outcome::Value(Some(value)), _) => format!("{me} reads {key} and gets {}.", value.replace(" | ", " and ")),
+        (Outcome::Value(Some(value)), _) => {
+            format!("{me} reads {key} and gets {}.", quote_if_word(&value.replace(" | ", " and ")))
+        }
         (Outcome::Siblings(values), _) => {
             let values: Vec<String> = values.iter().map(nothing).collect();
             format!("{me} reads {key} and gets {} at once.", join_with_and(&values))

@@ -168,16 +168,21 @@ impl<P: Narrate> RunQueries for Simulation<P> {
             .collect()
     }
 
-    fn first_message_stopped_by(&self, fault: EventId) -> Option<EventId> {
-        let (trace, now) = (self.timeline.trace(), self.cursor_time());
+    fn first_message_stopped_by(&self, fault: EventId, since: Time) -> Option<EventView> {
+        let trace = self.timeline.trace();
         let target = trace.get(fault)?.process;
-        let mut later = trace.since(fault.0 as usize).take_while(|event| event.at <= now);
-        let stopped = later.find(|event| match event.kind {
-            sim::EventKind::Dropped { .. } => event.cause == Some(fault),
-            sim::EventKind::Queued { .. } => event.process == target,
-            _ => false,
-        });
-        stopped.map(|event| event.id)
+        let (event, from, to) = trace.between(since, self.cursor_time()).find_map(|event| match event.kind {
+            sim::EventKind::Dropped { from, to, .. } if event.cause == Some(fault) => Some((event, from, to)),
+            sim::EventKind::Queued { from, .. } if event.process == target && event.id > fault => {
+                Some((event, from, target?))
+            }
+            _ => None,
+        })?;
+        let is_lost = matches!(event.kind, sim::EventKind::Dropped { .. });
+        Some(EventView {
+            text: words::describe_stopped_message(&self.names, from, to, is_lost),
+            ..self.event_view(event)
+        })
     }
 
     fn describe_action(&self, action: &Action<Op>) -> String {

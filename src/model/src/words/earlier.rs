@@ -12,10 +12,15 @@ pub fn current_invariant_name(name: &str) -> &str {
     INVARIANT_NAMES.iter().find(|(_, earlier)| *earlier == name).map_or(name, |(today, _)| today)
 }
 
-/// Returns a part of a generated sentence as it reads today, given that wording or the previous one.
-pub fn current_wording(words: &str) -> String {
-    let renamed = current_invariant_name(words).to_owned();
-    PREVIOUS_WORDS.iter().rev().fold(renamed, |words, (today, earlier)| replace_pattern(&words, earlier, today))
+/// Returns the ways in which a part of a generated sentence may read today, if it has been reworded.
+pub fn current_wordings(words: &str) -> Vec<String> {
+    // A pattern that begins with a placeholder or with hardly any words fits almost anything.
+    let is_specific = |earlier: &str| earlier.split('{').next().is_some_and(|start| start.trim().len() > 4);
+    let reworded = PREVIOUS_WORDS
+        .iter()
+        .filter(|(_, earlier)| is_specific(earlier))
+        .map(|(today, earlier)| replace_pattern(words, earlier, today));
+    reworded.chain([current_invariant_name(words).to_owned()]).filter(|today| today != words).collect()
 }
 
 pub(super) const INVARIANT_NAMES: &[(&str, &str)] = &[
@@ -39,6 +44,8 @@ pub(super) const PREVIOUS_WORDS: &[(&str, &str)] = &[
     // Actions
     ("have their {timer} timers run out early", "run out of patience early, by their {timer} timers"),
     ("has its {timer} timer run out early", "runs out of patience early, by its {timer} timer"),
+    (" and gets “{value}”.", " and gets {value}."),
+    (" is up, and accepts requests in tier {tier}", " serves in tier {tier}"),
     ("taken {n} from ", "taken {n} of "),
     (" wipe ", " empty "),
     (" wipes ", " empties "),

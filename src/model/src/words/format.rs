@@ -45,6 +45,12 @@ pub fn pluralize(number: u64, singular: &str, plural: &str) -> String {
     format!("{} {}", with_commas(number), if number == 1 { singular } else { plural })
 }
 
+/// Quotes a stored value if it is a word, which would otherwise read as a part of its sentence: `gets “paid”`.
+pub fn quote_if_word(value: &str) -> String {
+    let is_word = value.bytes().all(|letter| letter.is_ascii_alphabetic()) && value != "nothing";
+    if is_word { ["“", value, "”"].concat() } else { value.to_owned() }
+}
+
 /// Converts the first character to upper case.
 pub fn capitalize(text: &str) -> String {
     let mut chars = text.chars();

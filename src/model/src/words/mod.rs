@@ -22,7 +22,7 @@ use sim::{
 };
 
 use self::author::Author;
-pub use self::earlier::{current_invariant_name, current_wording};
+pub use self::earlier::{current_invariant_name, current_wordings};
 use self::format::{distance, format_setting};
 use self::op::{completed, describe_task_outcome, invoked};
 pub use self::pattern::replace_pattern;
@@ -38,7 +38,7 @@ pub use action::{describe_action, refusal_reason, refusal_sentence};
 pub use cause_link::describe_cause_link;
 pub use format::{
     capitalize, count_with_noun, describe_epoch, entry_range, epoch_ring_label, format_span_rounded, format_time,
-    join_with_and, pluralize, spell_number, with_commas,
+    join_with_and, pluralize, quote_if_word, spell_number, with_commas,
 };
 pub(crate) use format::{clock_off, drift, share, work};
 pub use names::Names;
@@ -229,6 +229,12 @@ pub(crate) fn describe_briefly<P: Describe>(names: &Names, event: &Event<P>) -> 
 /// Describes a violation by its facts alone. *Why?* leaves the promise unnamed, because a lab has its own name for it.
 pub fn describe_broken_promise<P: Describe>(names: &Names, violation: &sim::ViolationOf<P>) -> String {
     ["A promise is broken: ", &P::describe_violation(names, violation)].concat()
+}
+
+/// Describes a message that a fault has lost or held up, without saying what it is.
+pub(crate) fn describe_stopped_message(names: &Names, from: ProcessId, to: ProcessId, is_lost: bool) -> String {
+    let fate = if is_lost { "is lost" } else { "has to wait" };
+    format!("A message from {} to {} {fate}", names.of(from), names.of(to))
 }
 
 /// Names the author of the cut that lost a message.

@@ -141,7 +141,11 @@ fn fault_repair_and_violation_marks<'a>(facts: &LabFacts<'_>, story: &'a RunOver
             title: Cow::Borrowed(&mark.event.text),
             is_harm: is_fault_or_violation(mark.event.kind),
             rank: match mark.kind {
-                _ if mark.event.kind == EventKind::Fault && acts_at(Initiator::Reader, mark.event.at) => Rank::Reader,
+                _ if matches!(mark.event.kind, EventKind::Fault | EventKind::FaultRepair)
+                    && acts_at(Initiator::Reader, mark.event.at) =>
+                {
+                    Rank::Reader
+                }
                 MarkKind::Crash => Rank::Crash,
                 MarkKind::Cut => Rank::Cut,
                 _ => Rank::Minor,

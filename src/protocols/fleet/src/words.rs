@@ -104,8 +104,7 @@ impl Narrate for Fleet {
             true => ", which is enough",
         };
         let (me, are) = (scene.name(who), if running == 1 { "is" } else { "are" });
-        let count = if running == 0 { "No machine is".to_owned() } else { format!("{running} of {all} {are}") };
-        let full = format!("{me} {happens}. {count} up{verdict}.");
+        let full = format!("{me} {happens}. {running} of {all} {are} up{verdict}.");
         Some(first_fitting_text([full, format!("{me} {happens}.")]))
     }
 

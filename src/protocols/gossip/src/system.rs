@@ -6,7 +6,7 @@ use model::scenario::Scenario;
 use model::system::{Descriptor, FaultSearchProfile, System};
 use model::view::MessageShape;
 use model::view::legend::NodeMark;
-use sim::Action;
+use sim::{Action, Initiator};
 
 use crate::{Gossip, GossipConfig};
 
@@ -28,7 +28,8 @@ impl System for Gossip {
 
     fn new(scenario: &Scenario, node_count: u8, config: Arc<GossipConfig>) -> Self {
         let client_count = u8::try_from(scenario.clients.len()).expect("a valid scenario has few clients");
-        let has_scripted_crash = scenario.script.iter().any(|step| matches!(step.action, Action::Crash(_)));
+        let has_scripted_crash =
+            scenario.script.iter().any(|step| step.by == Initiator::Lesson && matches!(step.action, Action::Crash(_)));
         Self { node_count, client_count, config, has_scripted_crash }
     }
 

@@ -7,7 +7,7 @@ use model::view::{EventKind, EventView};
 use pictures::snapshot::Snapshot;
 use pictures::words;
 use reactive_graph::prelude::*;
-use sim::{EventId, Initiator};
+use sim::{EventId, Initiator, Span};
 
 use crate::figure::narration::render_narration;
 use crate::lab::attempt::PASSED_NOTICE;
@@ -17,6 +17,9 @@ use crate::lab::state::{EffectSummary, LabState};
 const USUAL_LETTERS_MAX: usize = 118;
 /// The most that fit in a smaller font, which has room for another line.
 const LETTERS_MAX: usize = 175;
+
+/// How long a headline is shown beside an effect, in real time at the lab's own speed.
+const NEWS_AGE_MAX: Span = Span::from_secs(3);
 
 /// Draws the latest notice, or else what is going on: in the lesson's narration or, once the reader has changed the
 /// run, in generated sentences. It is empty while the code that describes events is loading.
@@ -126,19 +129,26 @@ fn render_effect(state: &LabState, effect: &EffectSummary, headline: Option<&Hea
         };
     }
 
-    let is_echo =
-        |headline: &&Headline| effect.action_events.contains(&headline.event) && headline.text.starts_with("You ");
-    let echo = headline.filter(is_echo).filter(|_| !effect.has_mattered).map(told);
-    let news = headline.filter(|headline| !is_echo(headline) && headline.text != model::headline::NO_FAILURES_HEADLINE);
-    let news = news.map(told).filter(|text| letters_with(text) <= LETTERS_MAX);
-    let asks = news.as_ref().and_then(|_| state.event_to_explain(None)).or(effect.event_to_explain);
+    let news = headline.filter(|headline| is_news(state, headline, effect)).map(told);
+    let news = news.filter(|text| letters_with(text) <= USUAL_LETTERS_MAX);
+    let of_news = || news.as_ref().and_then(|_| state.event_to_explain(None));
+    let asks = effect.event_to_explain.or_else(of_news);
     html! {
-        (render_length_mark(letters_with(echo.as_deref().or(news.as_deref()).unwrap_or_default())))
-        @if let Some(echo) = &echo { (render(echo)) " " }
-        span data-effect { (render(&effect.sentence)) }
+        (render_length_mark(letters_with("")))
+        (render(&effect.sentence))
         @if let Some(news) = &news { " " span.now-more { (render(news)) } }
         (render_why_button(state, asks)) (compare)
     }
+}
+
+/// Whether a headline adds something to an effect: it is of something that has just happened by itself. If new settings
+/// have made no difference, the run is narrated as usual.
+fn is_news(state: &LabState, headline: &Headline, effect: &EffectSummary) -> bool {
+    let is_readers =
+        state.with_run(|run| run.reader_actions(headline.at, headline.at)).iter().any(|it| it.id == headline.event);
+    let is_recent = state.now().since(headline.at).0 * u64::from(state.lab().slowdown.max(1)) <= NEWS_AGE_MAX.0;
+    let is_event = headline.has_causal_chain && is_recent && Some(headline.at) > effect.acted_at;
+    !is_readers && (is_event || (effect.acted_at.is_none() && !effect.has_mattered))
 }
 
 /// Tells the styles that the sentence needs a smaller font.

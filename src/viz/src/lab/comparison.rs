@@ -7,9 +7,10 @@ use core::cell::{Cell, RefCell};
 use std::sync::Arc;
 
 use labs::Stake;
+use model::View;
 use model::chart::{LatencyHistogram, WindowCounts};
+use model::scenario::Scheduled;
 use model::view::EventView;
-use model::{Outcome, View};
 use pictures::snapshot::{Snapshot, SnapshotRequest};
 use pictures::type_map::TypeMap;
 use reactive_graph::signal::ArcRwSignal;
@@ -56,13 +57,13 @@ pub(crate) enum RunSummary {
         /// The p99 latency, if any were answered.
         slowest: Option<Span>,
     },
-    /// Write outcomes, for all other runs.
-    Writes {
-        /// The highest commit index, if servers keep logs.
-        settled: Option<u64>,
-        /// The number of acknowledged writes.
-        acknowledged: usize,
-        /// The number of those that the newest leader lacks.
+    /// The requests so far, for all other runs.
+    Requests {
+        succeeded: u32,
+        /// The number that were refused or got no answer.
+        failed: u32,
+        waiting: usize,
+        /// The number of acknowledged writes that the newest leader's log lacks.
         lost: usize,
     },
 }
@@ -85,6 +86,8 @@ pub(crate) struct SecondRun {
     pub(crate) scenario: RefCell<Scenario>,
     /// See [`pictures::facts::LabFacts::memory`].
     pub(crate) memory: TypeMap,
+    /// The same for a second picture of the main run.
+    pub(crate) main_run_memory: TypeMap,
 }
 
 impl SecondRun {
@@ -95,6 +98,7 @@ impl SecondRun {
             scenario: RefCell::new(run.scenario()),
             run: RefCell::new(run),
             memory: TypeMap::default(),
+            main_run_memory: TypeMap::default(),
         }
     }
 }
@@ -107,6 +111,8 @@ pub struct Comparison {
     pub(super) previous_scenario: RefCell<Option<Scenario>>,
     /// The scenario before the reader began to change its settings, while that is the last thing that they did.
     pub(super) before_settings: RefCell<Option<Scenario>>,
+    /// The script that the run came with, if somebody else made it, such as an attack.
+    pub(super) inherited_actions: RefCell<Vec<Scheduled>>,
     /// The time up to which the runs are known to be identical.
     identical_until: Cell<Time>,
     divergence: RefCell<Option<Divergence>>,
@@ -206,15 +212,13 @@ impl RunSummary {
         if let Some(measures) = run.metrics() {
             return Self::from_request_windows(measures.windows_between(now - Span::from_secs(1), now));
         }
-        let mut acknowledged = 0_usize;
-        for record in run.op_history() {
-            let ended = record.completion.filter(|(at, _)| *at <= now);
-            acknowledged += usize::from(ended.is_some_and(|(_, outcome)| outcome == Outcome::Written));
+        let leader = view.newest_leader().filter(|node| view.has_leaders && node.keeps_log);
+        Self::Requests {
+            succeeded: view.clients.iter().map(|client| client.acked_ops).sum(),
+            failed: view.clients.iter().map(|client| client.failed_ops + client.timed_out_ops).sum(),
+            waiting: view.clients.iter().filter(|client| client.pending_op.is_some()).count(),
+            lost: leader.map_or(0, |node| run.missing_acked_writes(node.id).len()),
         }
-        let lost = view.newest_leader().map_or(0, |node| run.missing_acked_writes(node.id).len());
-        let logs = view.nodes.iter().any(|node| node.keeps_log);
-        let settled = view.nodes.iter().map(|node| node.log.commit_index).max().filter(|_| logs);
-        Self::Writes { settled, acknowledged, lost }
     }
 
     /// Sums the request outcomes in these windows.

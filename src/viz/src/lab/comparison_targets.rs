@@ -82,7 +82,7 @@ impl LabState {
         }
         let own = Scenario { script: scenario.script.clone(), ..self.lab().scenario.clone() };
         if own != scenario {
-            let name = "The lesson's own settings, with the same acts".to_owned();
+            let name = "The lesson's own settings, with the same actions".to_owned();
             all.push(ComparisonCandidate { name, target: ComparisonTarget::Own });
         }
         all.push(ComparisonCandidate {
@@ -159,7 +159,7 @@ fn changed_setting_candidates(scenario: &Scenario) -> Vec<ComparisonCandidate> {
     let mut all = Vec::new();
     for setting in dials::offered(scenario) {
         let to = |value: &str, name: &str| ComparisonCandidate {
-            name: [&*setting.label, ": ", name].concat(),
+            name: [&*setting.label, ": ", &name.replace('_', " ")].concat(),
             target: ComparisonTarget::Set { key: setting.key.clone(), value: value.to_owned() },
         };
         match &setting.dial {

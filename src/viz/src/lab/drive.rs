@@ -4,6 +4,7 @@ use std::sync::Arc;
 
 use labs::{Holdings, LessonSentence};
 use model::Op;
+use model::scenario::Scheduled;
 use model::view::scene::{Move, SceneKind};
 use model::view::{LOSS_DISPLAY_TIME, Status};
 use pictures::snapshot::{Selection, Snapshot, SnapshotRequest};
@@ -23,6 +24,7 @@ const LANES_LAG_DIVISOR: u64 = 128;
 pub struct SetAsideRun {
     run: Run,
     attempt: ChallengeAttempt,
+    before_settings: Option<Scenario>,
 }
 
 impl LabState {
@@ -284,10 +286,8 @@ impl LabState {
 
     /// Starts the lesson's run anew, so that the timeline shows nothing that comes after `at`.
     pub(crate) fn reset_and_seek(&self, at: Time) {
-        self.clear_scheduled_stop();
-        self.playback.playing.set(false);
         self.challenge.attempt.set(ChallengeAttempt::new(self.challenge()));
-        self.swap_in_run(self.lab().start(), at, None);
+        self.switch_to_run(Vec::new(), self.lab().start(), at, None);
     }
 
     /// Seeks in the lesson's original run, which the text describes. Saves the reader's run for comparison.
@@ -372,18 +372,25 @@ impl LabState {
 
     /// Shows a run that the reader didn't make, paused at `at`. It passes no challenge. Returns what it replaces.
     pub fn show_other_run(&self, run: Run, at: Time) -> SetAsideRun {
-        self.clear_scheduled_stop();
-        self.playback.playing.set(false);
         let attempt = self.challenge.attempt.get_untracked();
+        let before_settings = self.comparison.before_settings.take();
         self.challenge.attempt.set(attempt.clone().without_goal_checks());
-        SetAsideRun { run: self.swap_in_run(run, at, None), attempt }
+        let run = self.switch_to_run(run.scenario().script, run, at, None);
+        SetAsideRun { run, attempt, before_settings }
     }
 
     /// Brings back what [`show_other_run`](Self::show_other_run) replaced, with its branches.
-    pub fn restore_run(&self, SetAsideRun { run, attempt }: SetAsideRun) {
+    pub fn restore_run(&self, SetAsideRun { run, attempt, before_settings }: SetAsideRun) {
         let at = run.cursor_time();
-        self.show_other_run(run, at);
+        self.switch_to_run(Vec::new(), run, at, before_settings);
         self.challenge.attempt.set(attempt);
+    }
+
+    fn switch_to_run(&self, inherited: Vec<Scheduled>, run: Run, at: Time, before_settings: Option<Scenario>) -> Run {
+        self.clear_scheduled_stop();
+        self.playback.playing.set(false);
+        self.comparison.inherited_actions.replace(inherited);
+        self.swap_in_run(run, at, before_settings)
     }
 
     /// Returns the old run. `before_settings` is given if the new one differs from it by the reader's settings.

@@ -86,9 +86,10 @@ pub(crate) fn headline(state: &LabState, at: Time) -> Option<Headline> {
 }
 
 fn summarize_effect(state: &LabState) -> Option<EffectSummary> {
-    let Effect { finding, sentence, action_events, broken_invariants, event_to_explain } = state.compute_effect()?;
+    let Effect { finding, sentence, broken_invariants, event_to_explain, .. } = state.compute_effect()?;
+    let acted_at = state.latest_change().filter(|change| !change.is_of_settings()).map(|change| change.last_at);
     let (sentence, has_mattered) = (state.retell(&sentence), finding.is_ok());
-    Some(EffectSummary { sentence, has_mattered, action_events, broken_invariants, event_to_explain })
+    Some(EffectSummary { sentence, has_mattered, acted_at, broken_invariants, event_to_explain })
 }
 
 fn on_snapshot_change(state: &LabState, is_due: bool) {

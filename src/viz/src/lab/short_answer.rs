@@ -10,7 +10,7 @@ pub(crate) struct ShortAnswer {
     pub(crate) events: Vec<EventView>,
     /// The causes that aren't events. They follow the events.
     pub(crate) measurements: Vec<String>,
-    /// Says that the event wouldn't have happened without the reader, if their change isn't among its direct causes.
+    /// Says what would or wouldn't have happened without the reader's change.
     pub(crate) conclusion: Option<String>,
 }
 
@@ -18,8 +18,10 @@ impl LabState {
     /// Explains an event by its causes, back to the reader's change if it wouldn't have happened without that. The
     /// change itself is explained by what it led to.
     pub(crate) fn short_answer(&self, id: EventId) -> ShortAnswer {
-        if let Some(events) = self.consequences(id) {
-            return ShortAnswer { events, measurements: Vec::new(), conclusion: None };
+        if let Some((events, conclusion)) = self.consequences(id) {
+            let conclusion =
+                conclusion.or_else(|| (events.len() == 1).then(|| "Nothing else has followed from it yet.".to_owned()));
+            return ShortAnswer { events, measurements: Vec::new(), conclusion };
         }
         let steps = self.with_run(|run| run.short_cause_chain(id));
         let (measured, steps): (Vec<_>, Vec<_>) = steps.into_iter().rev().partition(CauseStep::is_measurement);

@@ -22,6 +22,7 @@ use crate::dom::icon::icon;
 use crate::dom::page::focus_without_scrolling;
 use crate::figure::handle::LabHandle;
 use crate::lab::offers::Offer;
+use crate::lab::sheet::Tab;
 use crate::lab::state::LabState;
 
 /// Matches the elements of the stage that have a menu.
@@ -70,11 +71,14 @@ fn set_short_target(state: &LabState, target: Option<Selection>) {
     state.focus.selection.notify();
 }
 
-/// Selects a target and opens its short menu. While the details are open, they show the selection instead.
+/// Selects a target and opens its short menu. The sheet of machines shows the selection instead, and on a phone any
+/// sheet would cover the menu.
 pub(crate) fn open_short(state: &LabState, target: Selection) {
     state.select(target);
-    let is_free = state.details.open_sheet.get_untracked().is_none()
-        && state.cut_tools.picked_sides.with_untracked(Option::is_none);
+    let is_narrow = state.sizes.viewport.get_untracked().is_narrow();
+    let is_free =
+        state.details.open_sheet.get_untracked().is_none_or(|sheet| sheet.tab() == Tab::Settings && !is_narrow)
+            && state.cut_tools.picked_sides.with_untracked(Option::is_none);
     set_short_target(state, is_free.then_some(target));
 }
 

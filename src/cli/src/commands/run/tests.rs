@@ -106,7 +106,7 @@ fn the_report_includes_reads_lock_waits_redeliveries_and_figures() {
         ]
     "#;
     let text = simulate(&load_toml(file).unwrap(), None).unwrap().to_string();
-    for expected in ["A reads jars: 5\n", "lock on jars\n", "redelivers order 1 to B\n", "  Jars left: 3\n"] {
+    for expected in ["A reads jars and gets 5\n", "lock on jars\n", "redelivers order 1 to B\n", "  Jars left: 3\n"] {
         assert!(text.contains(expected), "{expected:?} is not in:\n{text}");
     }
 }

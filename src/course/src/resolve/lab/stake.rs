@@ -3,7 +3,7 @@
 use core::cmp::Reverse;
 
 use labs::{Holdings, Inventory, Ledger, People, Stake, Tally};
-use model::words::{current_invariant_name, current_wording};
+use model::words::{current_invariant_name, current_wordings};
 use registry::Scenario;
 use sim::{Action, ProcessId, Time};
 use toml::Spanned;
@@ -96,7 +96,9 @@ impl StakeResolver<'_> {
             .map(|(original, replacement)| (original.clone(), replacement.get_ref().clone()))
             .collect();
         // A phrase that was written for an earlier wording goes on applying.
-        let reworded = phrases.iter().map(|(original, replacement)| (current_wording(original), replacement.clone()));
+        let reworded = phrases.iter().flat_map(|(original, replacement)| {
+            current_wordings(original).into_iter().map(|today| (today, replacement.clone()))
+        });
         let reworded: Vec<_> = reworded.filter(|(original, _)| !spec.phrases.contains_key(original)).collect();
         phrases.extend(reworded);
         // A phrase must be replaced before any shorter phrase that it contains, or that has placeholders for its words.

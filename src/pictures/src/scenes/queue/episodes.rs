@@ -56,9 +56,9 @@ pub(super) fn find(canvas: &SceneCanvas<'_>, view: &QueueingView) -> Vec<Episode
                 Status::Paused if to == span.from => (name + " pauses", "pause"),
                 Status::Paused => (format_span(to.since(span.from)) + " pause", "pause"),
                 _ if to < now && had_backlog(view, node.id, span.from) => {
-                    ("restart empties the queue".to_owned(), "restart")
+                    ("crash empties the queue".to_owned(), "crash")
                 }
-                _ if to < now => (name + " restarts", "restart"),
+                _ if to < now => (name + " was down", "down"),
                 _ => (name + " is down", "down"),
             };
             all.push(Episode { from: span.from, to, stopped: Some(node.id), wordings: [long, short.to_owned()] });

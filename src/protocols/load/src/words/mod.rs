@@ -22,7 +22,7 @@ impl Describe for Load {
                 format!("{me} starts in tier {tier} without its data, so every call to it fails")
             }
             Note::Booted { tier, cold_cache: true, .. } => format!("{me} starts in tier {tier} with an empty cache"),
-            Note::Booted { tier, .. } => format!("{me} serves in tier {tier}"),
+            Note::Booted { tier, .. } => format!("{me} is up, and accepts requests in tier {tier}"),
             Note::QueueFull { queued: 0, .. } => {
                 format!("{me} is at its concurrency limit, so it refuses new calls")
             }

@@ -1,6 +1,8 @@
 //! Connects an event with the reader's change that it wouldn't have happened without.
 
-use model::view::EventView;
+use core::ops::Range;
+
+use model::view::{EventKind, EventView};
 use registry::Run;
 use sim::{Span, Time};
 
@@ -37,36 +39,37 @@ fn is_like(one: &EventView, other: &EventView) -> bool {
     (one.process, one.kind) == (other.process, other.kind) && untimed_words(&one.text) == untimed_words(&other.text)
 }
 
-/// Returns the baseline's events from around a stretch of time. What came before the change is in both runs, and
-/// doesn't count.
-fn events_around(baseline: &mut Run, change: &Change, from: Time, to: Time, only_notable: bool) -> Vec<EventView> {
+/// Returns a run's events from around a stretch of time, as far as they have been simulated. What came before the
+/// change is in both runs, and doesn't count.
+fn events_around(run: &Run, change: &Change, from: Time, to: Time, only_notable: bool) -> Vec<EventView> {
     let (from, to) = ((from - SAME_EVENT_WINDOW).max(change.at), to + SAME_EVENT_WINDOW);
-    if baseline.simulated_until() < to {
-        baseline.seek(to);
-    }
-    if only_notable { baseline.notable_events(from, to) } else { baseline.events(from, to) }
+    if only_notable { run.notable_events(from, to) } else { run.events(from, to) }
+}
+
+/// Simulates a baseline far enough to tell whether it has an event of this moment.
+pub(super) fn look_ahead(baseline: &mut Run, at: Time) {
+    baseline.seek(baseline.simulated_until().max(at + SAME_EVENT_WINDOW));
 }
 
 /// Whether an event happens in a change's baseline too.
 pub(super) fn happens_anyway(event: &EventView, change: &Change, baseline: &mut Run) -> bool {
+    look_ahead(baseline, event.at);
     let others = events_around(baseline, change, event.at, event.at, event.kind.is_notable());
     others.iter().any(|other| is_like(event, other))
 }
 
-/// Returns the first notable event after `after`, up to the cursor, that the baseline lacks.
-pub(super) fn first_consequence(
-    run: &Run,
-    after: &EventView,
-    change: &Change,
-    baseline: &mut Run,
-) -> Option<EventView> {
-    let starts = core::iter::successors(Some(after.at), |from| Some(*from + SAME_EVENT_WINDOW));
-    starts.take(SEARCHED_WINDOWS_MAX).take_while(|from| *from <= run.cursor_time()).find_map(|from| {
-        let to = (from + SAME_EVENT_WINDOW).min(run.cursor_time());
-        let others = events_around(baseline, change, from, to, true);
-        let mut caused =
-            run.notable_events(from, to).into_iter().filter(|event| event.id > after.id && event.cause.is_some());
-        caused.find(|event| !others.iter().any(|other| is_like(event, other)))
+/// Returns the first event of the story in a period that one run has and the other lacks.
+pub(super) fn first_event_only_in(run: &Run, other: &Run, change: &Change, period: Range<Time>) -> Option<EventView> {
+    let is_of_story = |event: &EventView| {
+        matches!(event.kind, EventKind::Commit | EventKind::ClientOp | EventKind::RoleChange)
+            && event.at > change.last_at
+    };
+    let starts = core::iter::successors(Some(period.start), |from| Some(*from + SAME_EVENT_WINDOW));
+    starts.take(SEARCHED_WINDOWS_MAX).take_while(|from| *from < period.end).find_map(|from| {
+        let to = (from + SAME_EVENT_WINDOW).min(period.end);
+        let others = events_around(other, change, from, to, true);
+        let mut events = run.notable_events(from, to).into_iter().filter(is_of_story);
+        events.find(|event| !others.iter().any(|other| is_like(event, other)))
     })
 }
 

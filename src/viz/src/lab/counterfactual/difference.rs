@@ -2,7 +2,7 @@
 
 use labs::Stake;
 use model::View;
-use model::view::{ClientLane, NodeView, Role, RunOverview, Status};
+use model::view::{ClientLane, EventKind, EventView, NodeView, PartitionAvailability, Role, RunOverview, Status};
 use model::words::join_with_and;
 use pictures::snapshot::Snapshot;
 use registry::Run;
@@ -21,45 +21,38 @@ const FIGURE_NOISE_PERCENT_UNDER_LOAD: u64 = 20;
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) enum Difference {
     /// An invariant is violated here, in this event, or else only in the baseline.
-    Promise {
-        invariant: &'static str,
-        violation: Option<EventId>,
-    },
+    Promise { invariant: &'static str, violation: Option<EventId> },
     /// The baseline's value is `None` if it has no such figure.
-    Figure {
-        figure: StoryFigure,
-        baseline: Option<i64>,
-    },
+    Figure { figure: StoryFigure, baseline: Option<i64> },
     /// Requests of several people that fared alike.
     Requests(Vec<RequestDifference>),
     /// A measure of all requests since the change.
-    Stream {
-        measure: StreamMeasure,
-        value: u64,
-        baseline: u64,
-        latest_failure: Option<EventId>,
-    },
+    Stream { measure: StreamMeasure, value: u64, baseline: u64, latest_failure: Option<EventId> },
     /// A write can be committed in only one of the runs.
     Availability {
         is_available: bool,
+        /// Whether the servers vote, and no side has a majority of them running.
+        lacks_majority: bool,
     },
     Leader {
         leader: ProcessId,
+        /// The time of its election.
+        since: Time,
         baseline: ProcessId,
     },
     /// A running server holds another value of the story's key.
-    Copy {
-        server: ProcessId,
-        key: String,
-        value: Option<String>,
-        baseline: Option<String>,
-    },
+    Copy { server: ProcessId, key: String, value: Option<String>, baseline: Option<String> },
 }
 
 impl Difference {
     /// Returns the event in which it shows, if there is one.
-    pub(super) fn event(&self) -> Option<EventId> {
+    pub(super) fn event(&self, run: &Run) -> Option<EventId> {
         match self {
+            Self::Leader { leader, since, .. } => {
+                let is_election =
+                    |event: &EventView| (event.process, event.kind) == (Some(*leader), EventKind::RoleChange);
+                run.notable_events(*since, *since).into_iter().rfind(is_election).map(|event| event.id)
+            }
             Self::Promise { violation, .. } => *violation,
             Self::Requests(requests) => requests.first()?.event,
             Self::Stream { measure: StreamMeasure::Failed, value, baseline, latest_failure } => {
@@ -67,6 +60,12 @@ impl Difference {
             }
             _ => None,
         }
+    }
+
+    /// Returns the time at which its request was sent, if it is about a person's request.
+    pub(super) fn request_time(&self) -> Option<Time> {
+        let Self::Requests(requests) = self else { return None };
+        requests.first().map(|request| request.sent_at)
     }
 }
 
@@ -170,29 +169,33 @@ impl<'a> Runs<'a> {
     pub(super) fn main_difference(&self, change: &Change) -> Option<Difference> {
         // A fault keeps a promise mostly by keeping anything from happening, and a repair breaks one by letting the
         // story go on. There are better things to say about those.
-        let kept_promise = |is_first: bool| self.kept_promise().filter(|_| is_first != change.is_fault());
+        let kept_promise = |is_first: bool| self.kept_promise(change).filter(|_| is_first != change.is_fault());
         let broken_promise = |is_first: bool| self.broken_promise().filter(|_| is_first != change.is_repair());
         self.figure(|kind| matches!(kind, FigureKind::Harm | FigureKind::Amount))
             .or_else(|| broken_promise(true))
             .or_else(|| kept_promise(true))
             .or_else(|| self.requests(false))
             .or_else(|| self.figure(|kind| kind != FigureKind::Noisy))
-            .or_else(|| self.stream(&[StreamMeasure::Failed, StreamMeasure::StaleReads]))
+            .or_else(|| self.stream(&[StreamMeasure::Answered]).filter(|_| change.is_repair()))
+            .or_else(|| self.stream(&[StreamMeasure::Failed, StreamMeasure::StaleReads, StreamMeasure::Waiting]))
             .or_else(|| self.availability())
             .or_else(|| self.requests(true))
             .or_else(|| self.stream(&[StreamMeasure::LongestWait, StreamMeasure::Answered, StreamMeasure::P99Latency]))
             .or_else(|| self.leader())
             .or_else(|| self.copy())
-            .or_else(|| self.new_figure().filter(|_| change.is_fault()))
+            .or_else(|| self.new_figure().filter(|_| !change.is_of_settings()))
             .or_else(|| self.figure(|kind| kind == FigureKind::Noisy))
             .or_else(|| broken_promise(false))
             .or_else(|| kept_promise(false))
     }
 
-    /// Whether anything that the reader can see differs at all, even if only by chance.
-    pub(super) fn differ_slightly(&self) -> bool {
-        self.reading.figures != self.baseline_readings[1].figures
-            || self.totals.failed != self.baseline_totals[1].failed
+    /// Returns a figure that differs, even if only by chance, with the baseline's value.
+    pub(super) fn slight_difference(&self) -> Option<(StoryFigure, i64)> {
+        let mut figures = self.reading.figures.iter().filter(|figure| figure.kind != FigureKind::Noisy);
+        figures.find_map(|figure| {
+            let usual = self.baseline_readings[1].figures.iter().find(|other| other.label == figure.label)?;
+            (usual.value != figure.value).then(|| (figure.clone(), usual.value))
+        })
     }
 
     /// Returns the invariants that only this run violates, each with the event.
@@ -207,11 +210,12 @@ impl<'a> Runs<'a> {
             .map(|(invariant, event)| Difference::Promise { invariant, violation: Some(event) })
     }
 
-    fn kept_promise(&self) -> Option<Difference> {
-        let Period { now, jitter, .. } = self.period;
+    /// Playback stops at a violation, and that is the moment when a reader tries the setting that prevents it.
+    fn kept_promise(&self, change: &Change) -> Option<Difference> {
+        let (now, jitter) = (self.period.now, if change.is_of_settings() { Span::ZERO } else { self.period.jitter });
         let holds = |name| self.snapshot.view.invariants.iter().any(|it| it.name == name && it.violation.is_none());
         let broken = self.baseline_view.invariants.iter().find(|invariant| {
-            invariant.violation.as_ref().is_some_and(|violation| violation.at + jitter < now) && holds(invariant.name)
+            invariant.violation.as_ref().is_some_and(|violation| violation.at + jitter <= now) && holds(invariant.name)
         });
         Some(Difference::Promise { invariant: broken?.name, violation: None })
     }
@@ -281,7 +285,14 @@ impl<'a> Runs<'a> {
         let Period { now, jitter, .. } = self.period;
         let is_available = settled_availability(&self.snapshot.overview, now - jitter, now)?;
         let usual = settled_availability(&self.baseline_overview, now - jitter, now)?;
-        (is_available != usual).then_some(Difference::Availability { is_available })
+        let view = &self.snapshot.view;
+        let is_up = |id: &&ProcessId| self.snapshot.node(**id).is_some_and(|node| node.status == Status::Up);
+        let sides = &self.snapshot.overview.availability.iter().rfind(|span| span.from <= now)?.sides;
+        let has_majority = |side: &PartitionAvailability| {
+            self.snapshot.is_quorum(side.members.iter().filter(is_up).copied().collect())
+        };
+        let lacks_majority = view.elects_by_vote && !sides.iter().any(has_majority);
+        (is_available != usual).then_some(Difference::Availability { is_available, lacks_majority })
     }
 
     /// If both runs have had an election since the change, who won is a matter of luck.
@@ -293,8 +304,11 @@ impl<'a> Runs<'a> {
         let ((leader, since), (baseline, usual_since)) =
             (leader_of(&self.snapshot.view)?, leader_of(&self.baseline_view)?);
         let is_settled = since.max(usual_since) + self.period.jitter < self.period.now;
-        (leader != baseline && is_settled && since.min(usual_since) <= self.period.from)
-            .then_some(Difference::Leader { leader, baseline })
+        (leader != baseline && is_settled && since.min(usual_since) <= self.period.from).then_some(Difference::Leader {
+            leader,
+            since,
+            baseline,
+        })
     }
 
     /// Clients that write all the time leave other values whenever their timing differs.

@@ -44,8 +44,8 @@ pub(crate) struct Effect {
     pub(crate) finding: Result<Difference, Reason>,
     /// The finding as a sentence, in which processes have the simulator's names.
     pub(crate) sentence: String,
-    /// The events of the change's actions.
-    pub(crate) action_events: Vec<EventId>,
+    /// A message that the change has lost or held up.
+    stopped_message: Option<EventView>,
     /// The invariants that the change is to blame for. A repair is to blame for none.
     pub(crate) broken_invariants: Vec<&'static str>,
     /// The event for *Why?*, if the change has left a trace.
@@ -85,8 +85,13 @@ impl LabState {
     pub(super) fn record_changes(&self) {
         let before_settings = self.comparison.before_settings.borrow();
         let changes = self.scenario.with(|scenario| Change::find_all(scenario, before_settings.as_ref()));
-        let counterfactual = self.counterfactual();
-        counterfactual.changes.replace(changes.into_iter().map(Rc::new).collect());
+        let (counterfactual, inherited) = (self.counterfactual(), self.comparison.inherited_actions.borrow());
+        let is_inherited = |change: &Change| {
+            inherited.iter().any(|it| it.at == change.at && change.actions.first() == Some(&it.action))
+        };
+        counterfactual
+            .changes
+            .replace(changes.into_iter().filter(|change| !is_inherited(change)).map(Rc::new).collect());
         counterfactual.effect.take();
         counterfactual.blame.take();
     }
@@ -148,19 +153,25 @@ impl LabState {
             let stake = &self.lesson_text.stake;
             let runs = difference::Runs::read(run, &snapshot, &mut baseline.run, stake, change.at, jitter);
             let actions = change.events(run);
-            let stopped = actions.iter().filter_map(|event| run.first_message_stopped_by(event.id)).min();
-            let finding = runs.main_difference(&change).ok_or_else(|| Reason::find(&runs, &change, stopped.is_some()));
+            let stopped_since = |since| {
+                let stopped = actions.iter().filter_map(|action| run.first_message_stopped_by(action.id, since));
+                stopped.min_by_key(|event| event.id)
+            };
+            let difference = runs.main_difference(&change);
+            // Of many lost messages, the one that explains a person's wait came after their request.
+            let request_time = difference.as_ref().and_then(Difference::request_time);
+            let stopped_message = request_time.and_then(stopped_since).or_else(|| stopped_since(change.at));
+            let finding = difference.ok_or_else(|| Reason::find(&runs, &change, stopped_message.is_some()));
             let action = actions.first().map(|event| event.id);
             let event_to_explain = match &finding {
-                Ok(difference) => difference.event().or(action),
-                Err(_) => stopped.and(action),
+                Ok(difference) => difference.event(run).or(action),
+                Err(_) => action.filter(|_| stopped_message.is_some()),
             };
             let wording = Wording::of(&change, &actions, &snapshot.view, stake);
             let sentence = finding.as_ref().map_or_else(|reason| wording.explain(reason), |it| wording.describe(it));
-            let action_events = actions.iter().map(|action| action.id).collect();
             let broken_invariants =
                 runs.broken_promises().filter(|_| !change.is_repair()).map(|(invariant, _)| invariant).collect();
-            Effect { finding, sentence, action_events, broken_invariants, event_to_explain }
+            Effect { finding, sentence, stopped_message, broken_invariants, event_to_explain }
         });
         counterfactual.effect.replace(Some((now, effect.clone())));
         Some(effect)
@@ -202,18 +213,25 @@ impl LabState {
         blame
     }
 
-    /// If this event is an action of the latest change, returns what followed from it: that change's actions, the
-    /// first message that they stopped, and the first event that wouldn't have happened without them.
-    pub(crate) fn consequences(&self, id: EventId) -> Option<Vec<EventView>> {
-        let (counterfactual, change) = (self.counterfactual(), self.latest_change()?);
-        self.with_run(|run| {
-            let mut events = change.events(run);
-            events.iter().find(|action| action.id == id)?;
-            let stopped = events.iter().filter_map(|action| run.first_message_stopped_by(action.id)).min();
-            events.extend(stopped.and_then(|id| run.event(id)));
-            let mut baseline = counterfactual.baseline_of(&change)?;
-            events.extend(blame::first_consequence(run, events.last()?, &change, &mut baseline.run));
-            Some(events)
-        })
+    /// If this event is an action of the latest change, returns what came of it: the action, a message that it stopped,
+    /// and the first event of the story that it prevented or else brought about. A prevented event is a sentence.
+    pub(crate) fn consequences(&self, id: EventId) -> Option<(Vec<EventView>, Option<String>)> {
+        let (counterfactual, change, now) = (self.counterfactual(), self.latest_change()?, self.now());
+        let action = self.with_run(|run| change.events(run)).into_iter().find(|action| action.id == id)?;
+        let stopped = self.compute_effect().and_then(|effect| effect.stopped_message);
+        let period = stopped.as_ref().unwrap_or(&action).at..now;
+        let mut events: Vec<EventView> = [action].into_iter().chain(stopped).collect();
+        let mut baseline = counterfactual.baseline_of(&change)?;
+        blame::look_ahead(&mut baseline.run, now);
+        let settled = period.start..now - self.jitter();
+        let prevented = self.with_run(|run| blame::first_event_only_in(&baseline.run, run, &change, settled));
+        let caused = || self.with_run(|run| blame::first_event_only_in(run, &baseline.run, &change, period));
+        let caused = (prevented.is_none() || change.is_repair()).then(caused).flatten();
+        let conclusion = prevented.filter(|_| caused.is_none()).map(|event| {
+            let (without, at) = (self.wording_of(&change).without(), self.format_time(event.at));
+            format!("{without}, this would have happened at {at}: {}.", event.text)
+        });
+        events.extend(caused);
+        Some((events, conclusion))
     }
 }

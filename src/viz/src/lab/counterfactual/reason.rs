@@ -6,6 +6,7 @@ use sim::{Action, ProcessId};
 
 use super::change::Change;
 use super::difference::Runs;
+use crate::lab::story_figures::StoryFigure;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) enum Reason {
@@ -23,16 +24,27 @@ pub(crate) enum Reason {
     RequestsSucceed,
     /// Requests fail in both runs.
     RequestsFailAnyway,
-    /// Some figures differ, but by no more than they would by chance.
-    WithinChance,
+    /// A figure differs from the baseline's value, but by no more than it would by chance.
+    WithinChance(StoryFigure, i64),
+    /// The numbers of failed requests do.
+    FailuresWithinChance,
     Unknown,
 }
 
 impl Reason {
     pub(super) fn find(runs: &Runs<'_>, change: &Change, has_stopped_message: bool) -> Self {
         let (totals, usual) = (runs.totals, runs.baseline_totals[1]);
+        if let Some((figure, usual)) = runs.slight_difference() {
+            return Self::WithinChance(figure, usual);
+        }
+        if totals.failed > 0 && usual.failed > 0 && (change.is_fault() || totals.failed != usual.failed) {
+            return Self::RequestsFailAnyway;
+        }
+        if totals.failed != usual.failed {
+            return Self::FailuresWithinChance;
+        }
         if !change.is_fault() {
-            return if runs.differ_slightly() { Self::WithinChance } else { Self::Unknown };
+            return Self::Unknown;
         }
         let stops_messages = |action: &Action<_>| {
             use Action as A;
@@ -42,8 +54,6 @@ impl Reason {
         // With a calendar, machines fail and send no messages.
         let has_messages = runs.snapshot.view.calendar.is_none();
         match majority(runs.snapshot).filter(|_| can_stop_messages) {
-            _ if totals.failed > 0 && usual.failed > 0 && !runs.differ_slightly() => Self::RequestsFailAnyway,
-            _ if runs.differ_slightly() => Self::WithinChance,
             Some(majority) => majority,
             None if can_stop_messages && has_messages && !has_stopped_message => Self::NoMessageStopped,
             None if totals.answered > 0 => Self::RequestsSucceed,

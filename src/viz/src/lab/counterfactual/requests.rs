@@ -7,6 +7,9 @@ use sim::{EventId, ProcessId, Span, Time};
 /// A latency percentile means little with fewer requests than this.
 const LATENCY_SAMPLES_MIN: u64 = 100;
 
+/// The number of requests in progress varies widely, so up to this many mean nothing.
+const WAITING_MIN: u64 = 4;
+
 /// The stretch of two runs that is compared.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Period {
@@ -36,6 +39,7 @@ pub(crate) struct RequestDifference {
     pub(crate) client: ProcessId,
     /// Its position among the client's requests.
     pub(crate) nth: usize,
+    pub(super) sent_at: Time,
     pub(crate) fate: Fate,
     pub(crate) baseline: Fate,
     /// The event that ended it.
@@ -48,6 +52,8 @@ pub(crate) enum StreamMeasure {
     Failed,
     StaleReads,
     Answered,
+    /// Known only under load.
+    Waiting,
     /// In µs.
     LongestWait,
     /// In µs.
@@ -60,6 +66,7 @@ pub(super) struct Totals {
     pub(super) failed: u64,
     pub(super) answered: u64,
     stale_reads: u64,
+    waiting: u64,
     /// It includes the requests that are still waiting.
     longest_wait: Span,
     p99_latency: Span,
@@ -108,7 +115,14 @@ impl RequestDifference {
             };
             let event = op.completion.as_ref().filter(|end| end.at <= now).map(|end| end.event);
             let is_in_period = ended_at(op).is_none_or(|at| at >= from);
-            (differs && is_in_period).then_some(Self { client: lane.process, nth, fate, baseline, event })
+            (differs && is_in_period).then_some(Self {
+                client: lane.process,
+                nth,
+                sent_at: op.from,
+                fate,
+                baseline,
+                event,
+            })
         };
         let is_same_request = |(_, (op, other)): &(usize, (&OpSpan, &OpSpan))| {
             op.label == other.label && op.from <= now && other.from <= now
@@ -152,6 +166,7 @@ impl Totals {
         Self {
             failed: sum(|window| window.refused_or_failed + window.timed_out),
             answered: sum(|window| window.answered_in_time + window.answered_late),
+            waiting: windows.last().map_or(0, |window| window.in_flight_at_end.into()),
             p99_latency: latencies
                 .percentile(99)
                 .filter(|_| latencies.sample_count() >= LATENCY_SAMPLES_MIN)
@@ -165,6 +180,7 @@ impl Totals {
             StreamMeasure::Failed => self.failed,
             StreamMeasure::StaleReads => self.stale_reads,
             StreamMeasure::Answered => self.answered,
+            StreamMeasure::Waiting => self.waiting,
             StreamMeasure::LongestWait => self.longest_wait.0,
             StreamMeasure::P99Latency => self.p99_latency.0,
         }
@@ -177,6 +193,11 @@ impl Totals {
         match measure {
             StreamMeasure::LongestWait => short > Span::ZERO && is_much_longer(long, short, jitter),
             StreamMeasure::P99Latency => short > Span::ZERO && is_much_longer(long, short, Span::ZERO),
+            StreamMeasure::Waiting => value >= 2 * before.max(usual).max(after).max(WAITING_MIN),
+            // Where nothing succeeds, the number of failures only says how quickly requests fail.
+            StreamMeasure::Failed if usual > 0 && self.answered.cmp(&baseline[1].answered) != usual.cmp(&value) => {
+                false
+            }
             _ => !(before..=after).contains(&value) && is_beyond_chance(value, usual),
         }
     }

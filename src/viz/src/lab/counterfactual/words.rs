@@ -6,7 +6,7 @@ use labs::Stake;
 use model::View;
 use model::headline::format_span;
 use model::view::EventView;
-use model::words::{capitalize, join_with_and, pluralize, spell_number, with_commas};
+use model::words::{capitalize, join_with_and, pluralize, quote_if_word, spell_number, with_commas};
 use pictures::words::process_names;
 use sim::{Action, ProcessId, Span};
 
@@ -22,13 +22,15 @@ const TARGETS_MAX: usize = 3;
 /// The ways to refer to a change.
 #[derive(Clone, Debug)]
 pub(super) struct Wording {
-    /// `Because you crashed D`
-    because: String,
+    /// `you crashed D`; `None` if only the noun will do.
+    clause: Option<String>,
     /// `crashing D`
     noun: String,
     /// The machines that it was done to; empty if it was done to links or messages.
     targets: String,
+    is_of_settings: bool,
     names: Vec<String>,
+    has_clients: bool,
     /// Whether the picture is a scene without people, which doesn't label its clients `c1` and `c2`.
     hides_clients: bool,
 }
@@ -83,12 +85,12 @@ impl Wording {
             1..=TARGETS_MAX => join_with_and(&targets),
             count => pluralize(count as u64, "machine", "machines"),
         };
-        let of_noun = |noun: &str| (["Because of ", noun].concat(), noun.to_owned());
+        let of_noun = |noun: &str| (None, noun.to_owned());
         let first = change.actions.first();
         let is_one_kind = change.actions.iter().all(|action| first.map(verb_phrases) == Some(verb_phrases(action)));
-        let (because, noun) = match first.and_then(verb_phrases).filter(|_| is_one_kind) {
+        let (clause, noun) = match first.and_then(verb_phrases).filter(|_| is_one_kind) {
             Some([past, gerund]) => {
-                (["Because you ", &past.replace('#', &targets)].concat(), gerund.replace('#', &targets))
+                (Some(["you ", &past.replace('#', &targets)].concat()), gerund.replace('#', &targets))
             }
             None if !change.is_of_settings() && change.actions.iter().all(is_cut) => of_noun("your cut"),
             None if change.actions.iter().all(|action| first.map(discriminant) == Some(discriminant(action))) => {
@@ -96,7 +98,15 @@ impl Wording {
             }
             None => of_noun("what you did"),
         };
-        Self { because, noun, targets, names, hides_clients: stake.has_scene() && stake.people.names.is_empty() }
+        Self {
+            clause,
+            noun,
+            is_of_settings: change.is_of_settings(),
+            has_clients: !view.clients.is_empty(),
+            targets,
+            names,
+            hides_clients: stake.has_scene() && stake.people.names.is_empty(),
+        }
     }
 
     /// Returns the baseline's name: `Without crashing D`.
@@ -110,7 +120,19 @@ impl Wording {
 
     /// Says what the change has done.
     pub(super) fn describe(&self, difference: &Difference) -> String {
-        let because = &self.because;
+        let lead = |[before_clause, before_noun]: [&str; 2]| match &self.clause {
+            Some(clause) => [before_clause, clause].concat(),
+            None => [before_noun, &self.noun].concat(),
+        };
+        let because = match difference {
+            // These are counted from the action on, unlike the lab's own figures.
+            Difference::Stream { measure, .. } if !self.is_of_settings && *measure != StreamMeasure::Waiting => {
+                lead(["Since ", "Since "])
+            }
+            // Without a value to compare with, nothing says that the change is the cause.
+            Difference::Figure { baseline: None, .. } => lead(["Since ", "Since "]),
+            _ => lead(["Because ", "Because of "]),
+        };
         let clause = match difference {
             Difference::Figure { figure, baseline } => {
                 let joint = if figure.kind == FigureKind::Amount { "," } else { ":" };
@@ -120,10 +142,13 @@ impl Wording {
             Difference::Promise { invariant, violation: None } => format!("the promise “{invariant}” still holds"),
             Difference::Requests(requests) => self.describe_requests(requests),
             Difference::Stream { measure, value, baseline, .. } => describe_stream(*measure, *value, *baseline),
-            Difference::Availability { is_available: false } => "no server can commit a write right now".to_owned(),
-            Difference::Availability { is_available: true } => "writes can be committed now".to_owned(),
-            Difference::Leader { leader, baseline } => {
-                format!("{} leads instead of {}", self.name(*leader), self.name(*baseline))
+            Difference::Availability { is_available: true, .. } => "writes can be committed now".to_owned(),
+            Difference::Availability { lacks_majority: true, .. } => {
+                "no side has a majority, so no write can commit".to_owned()
+            }
+            Difference::Availability { .. } => "no leader is able to commit a write right now".to_owned(),
+            Difference::Leader { leader, baseline, .. } => {
+                format!("the leader is {} instead of {}", self.name(*leader), self.name(*baseline))
             }
             Difference::Copy { server, key, value, baseline } => match (self.name(*server), value, baseline) {
                 (server, Some(value), Some(baseline)) => {
@@ -159,7 +184,9 @@ impl Wording {
             }
             (Fate::Answered { result, after }, Fate::Answered { result: other, after: usual }) => match (result, other)
             {
-                (Some(result), Some(other)) if result != other => format!("{who} read {result} instead of {other}"),
+                (Some(result), Some(other)) if result != other => {
+                    format!("{who} read {} instead of {}", quote_if_word(result), quote_if_word(other))
+                }
                 _ => format!("{who} waited {} instead of {}", format_span(*after), format_span(*usual)),
             },
         }
@@ -167,7 +194,9 @@ impl Wording {
 
     /// Says why the change has done nothing.
     pub(super) fn explain(&self, reason: &Reason) -> String {
-        let unnoticed = |why: &str| ["Nobody has noticed: ", why, "."].concat();
+        let object = self.clause.as_ref().map_or_else(|| self.noun.clone(), |clause| ["that ", clause].concat());
+        let unnoticed_by = |who: &str, why: &str| format!("{who} has noticed {object}: {why}.");
+        let unnoticed = |why: &str| unnoticed_by("Nobody", why);
         let subject = capitalize(&self.noun);
         match reason {
             Reason::Majority { leader, reached, voters } if reached == voters => {
@@ -177,14 +206,18 @@ impl Wording {
                 let [reached, voters] = [reached, voters].map(|count| spell_number(usize::from(*count), 9));
                 unnoticed(&format!("{reached} of {voters} are still a majority"))
             }
-            Reason::NoMessageStopped if self.targets.is_empty() => unnoticed("no message has tried to cross your cut"),
+            Reason::NoMessageStopped if self.targets.is_empty() => unnoticed("no message has tried to cross it"),
             Reason::NoMessageStopped => unnoticed(&["nothing has been sent to ", &self.targets, " since"].concat()),
-            Reason::NoRequests => "No client has noticed: there has been no request since.".to_owned(),
-            Reason::RequestsSucceed => "No client has noticed: their requests still succeed.".to_owned(),
+            Reason::NoRequests => unnoticed_by("No client", "there has been no request since"),
+            Reason::RequestsSucceed => unnoticed_by("No client", "requests still succeed"),
             Reason::RequestsFailAnyway => {
-                format!("{subject} has made no difference so far: as many requests would fail anyway.")
+                format!("{subject} has changed little so far: requests fail with or without it.")
             }
-            Reason::WithinChance => format!("{subject} has made little difference so far."),
+            Reason::WithinChance(figure, usual) => {
+                format!("{subject} has changed little so far: {}.", figure.phrase(Some(*usual)))
+            }
+            Reason::FailuresWithinChance => format!("{subject} has changed little for the clients so far."),
+            Reason::Unknown if self.has_clients => format!("{subject} has changed nothing for the clients so far."),
             Reason::Unknown => format!("{subject} has made no difference to the outcome so far."),
         }
     }
@@ -195,7 +228,10 @@ fn describe_stream(measure: StreamMeasure, value: u64, baseline: u64) -> String 
         (0, _) => format!("no {noun} {one}. Otherwise {} {otherwise}", with_commas(baseline)),
         (1, 0) => format!("one {noun} {one}"),
         (_, 0) => format!("{} {noun}s {many}", with_commas(value)),
-        (1, _) => format!("1 {noun} {one} instead of {}", with_commas(baseline)),
+        (1, _) => format!("only 1 {noun} {one} instead of {}", with_commas(baseline)),
+        _ if value < baseline => {
+            format!("only {} {noun}s {many} instead of {}", with_commas(value), with_commas(baseline))
+        }
         _ => format!("{} {noun}s {many} instead of {}", with_commas(value), with_commas(baseline)),
     };
     let [long, usual_long] = [value, baseline].map(|us| format_span(Span(us)));
@@ -203,6 +239,7 @@ fn describe_stream(measure: StreamMeasure, value: u64, baseline: u64) -> String 
         StreamMeasure::Failed => count("request", ["has failed", "have failed"], "would have"),
         StreamMeasure::StaleReads => count("read", ["was stale", "were stale"], "would have been"),
         StreamMeasure::Answered => count("request", ["has succeeded", "have succeeded"], "would have"),
+        StreamMeasure::Waiting => count("request", ["is waiting", "are waiting"], "would be"),
         StreamMeasure::LongestWait => format!("the longest wait has been {long} instead of {usual_long}"),
         StreamMeasure::P99Latency => format!("the slowest 1% have taken {long} instead of {usual_long}"),
     }

@@ -321,8 +321,8 @@ pub(crate) struct EffectSummary {
     pub(crate) sentence: String,
     /// Whether the change has made a difference.
     pub(crate) has_mattered: bool,
-    /// The events of its actions.
-    pub(crate) action_events: Vec<EventId>,
+    /// The time of its last action; `None` if it is a change of settings.
+    pub(crate) acted_at: Option<Time>,
     /// The invariants that it is to blame for.
     pub(crate) broken_invariants: Vec<&'static str>,
     /// The event for *Why?*.

@@ -5,10 +5,12 @@ use std::rc::Rc;
 use std::sync::Arc;
 
 use maud::{Markup, html};
-use model::view::{RunOverview, Status};
-use model::words::capitalize;
+use model::headline::format_span;
+use model::view::{RunOverview, ServerRequests, Status};
+use model::words::{capitalize, count_with_noun, join_with_and, pluralize};
 use pictures::canvas::{Anchor, AnchorMemory, Canvas, Metrics, point};
 use pictures::facts::LabFacts;
+use pictures::fit::fit_viewport;
 use pictures::node::{epoch_class, role_class};
 use pictures::number::Coord;
 use pictures::scenes::ring::queues;
@@ -29,43 +31,63 @@ use crate::lab::state::LabState;
 #[derive(Default)]
 pub(super) struct DrawnPicture(pub(super) RefCell<Option<Rc<Picture>>>);
 
-/// Draws the second run with the lab's own kind of picture, and sums up both. The first run's picture is the lab's.
+/// On a phone both pictures have this size, so that they fit the screen together.
+const PHONE_SIZE: (f32, f32) = (354.0, 220.0);
+
+/// Draws the second run with the lab's own kind of picture, and sums up both. The first run's picture is the lab's,
+/// except on a phone, where the sheet covers that.
 pub fn render_both_runs(state: &LabState) -> Markup {
     let (Some(pair), second) = (state.comparison.runs.get(), state.comparison.second.borrow()) else { return html! {} };
     let Some(second) = second.as_ref() else { return html! {} };
-    let facts = LabFacts {
-        run: (&second.run).into(),
-        scenario: (&second.scenario).into(),
-        snapshot: Arc::clone(&pair.runs[1].snapshot),
-        is_lesson_run: *second.scenario.borrow() == state.lab().scenario,
+    let still = |memory| LabFacts {
         is_live: false,
         invites_cut: false,
         selection: Selection::Nothing,
         picked_sides: None,
-        memory: &second.memory,
+        memory,
         ..state.facts()
     };
-    let frame = if facts.viewport.is_narrow() { stage::narrow_viewport(&facts) } else { stage::wide_viewport(&facts) };
-    let picture = Rc::new(Picture::of(&facts, frame, None));
-    state.extensions.get_or_default::<DrawnPicture>().0.replace(Some(Rc::clone(&picture)));
-    let has_scene = state.lesson_text.stake.has_scene();
-    let requests = if has_scene { Vec::new() } else { second.run.borrow().server_requests() };
-    let stage = html! {
-        div.stage-stack {
-            (stage::draw_as_image(&picture))
-            @if !requests.is_empty() { div.work-over { (queues::draw_overlay(&requests, &facts.snapshot.view, frame, "is-still")) } }
-        }
+    let own = still(&second.main_run_memory);
+    let other = LabFacts {
+        run: (&second.run).into(),
+        scenario: (&second.scenario).into(),
+        snapshot: Arc::clone(&pair.runs[1].snapshot),
+        is_lesson_run: *second.scenario.borrow() == state.lab().scenario,
+        ..still(&second.memory)
     };
+    let (picture, other_stage) = render_stage(&other, &second.run.borrow().server_requests());
+    state.extensions.get_or_default::<DrawnPicture>().0.replace(Some(picture));
+    let is_narrow = own.viewport.is_narrow();
+    let own_stage = is_narrow.then(|| render_stage(&own, &state.with_run(|run| run.server_requests())).1);
+    let has_lanes = pair.runs[0].snapshot.view.has_leaders && !state.lesson_text.stake.has_scene() && !is_narrow;
     html! {
-        @for (nth, side) in pair.runs.iter().enumerate().rev() {
+        @for (nth, stage) in [(1, Some(other_stage)), (0, own_stage)] {
+            @let side = &pair.runs[nth];
             div.compare-run role="group" aria-label=(side.name) data-side=(nth) {
                 h4 { (side.name) }
                 p.compare-sum { (render_narration(state, &run_summary_text(side), &words::process_names(&side.snapshot.view))) }
-                @if nth == 1 { (stage) }
-                @if side.snapshot.view.has_leaders && !has_scene { (draw_comparison_lanes(&pair, side)) }
+                @if let Some(stage) = stage { (stage) }
+                @if has_lanes { (draw_comparison_lanes(&pair, side)) }
             }
         }
     }
+}
+
+fn render_stage(facts: &LabFacts<'_>, requests: &[ServerRequests]) -> (Rc<Picture>, Markup) {
+    let view = &facts.snapshot.view;
+    let frame = match facts.viewport.is_narrow() {
+        true => fit_viewport(stage::narrow_viewport(facts), PHONE_SIZE, None, view.nodes.len()),
+        false => stage::wide_viewport(facts),
+    };
+    let picture = Rc::new(Picture::of(facts, frame, None));
+    let has_queues = !requests.is_empty() && !facts.lesson_text.stake.has_scene();
+    let markup = html! {
+        div.stage-stack {
+            (stage::draw_as_image(&picture))
+            @if has_queues { div.work-over { (queues::draw_overlay(requests, view, frame, "is-still")) } }
+        }
+    };
+    (picture, markup)
 }
 
 fn run_summary_text(side: &ComparedRun) -> String {
@@ -76,41 +98,29 @@ fn run_summary_text(side: &ComparedRun) -> String {
         RunSummary::RequestOutcomes { offered, in_time, slowest } => {
             request_outcomes_text(*offered, *in_time, *slowest)
         }
-        RunSummary::Writes { settled, acknowledged, lost } => {
-            let mut text = String::new();
-            if side.snapshot.view.has_leaders {
-                text.push_str(&words::short_leaders_text(&side.snapshot.view));
-                text.push(' ');
-            }
-            if let Some(settled) = settled {
-                text.push_str(&["Committed up to entry ", &settled.to_string(), ", "].concat());
-            }
-            text.push_str(&write_outcomes_text(*acknowledged, *lost, settled.is_none()));
-            text
+        RunSummary::Requests { succeeded, failed, waiting, lost } => {
+            let view = &side.snapshot.view;
+            let leaders = view.has_leaders.then(|| words::short_leaders_text(view));
+            let requests = (!view.clients.is_empty()).then(|| requests_text(*succeeded, *failed, *waiting, *lost));
+            leaders.into_iter().chain(requests).collect::<Vec<_>>().join(" ")
         }
     }
 }
 
-/// Describes the writes' outcomes. `begins` capitalizes the text.
-fn write_outcomes_text(acknowledged: usize, lost: usize, begins: bool) -> String {
-    let all = match acknowledged {
-        0 => return if begins { "No write acknowledged." } else { "no write acknowledged." }.to_owned(),
-        1 => "1 write acknowledged".to_owned(),
-        n => [&n.to_string(), " writes acknowledged"].concat(),
-    };
-    match lost {
-        0 => [&all, ", none lost."].concat(),
-        n => [&all, ", ", &n.to_string(), " lost."].concat(),
-    }
+fn requests_text(succeeded: u32, failed: u32, waiting: usize, lost: usize) -> String {
+    let mut counts = vec![pluralize(succeeded.into(), "request has succeeded", "requests have succeeded")];
+    counts.extend((failed > 0).then(|| pluralize(failed.into(), "has failed", "have failed")));
+    counts.extend((waiting > 0).then(|| pluralize(waiting as u64, "is waiting", "are waiting")));
+    let lost =
+        (lost > 0).then(|| [" The leader lacks ", &count_with_noun(lost as u64, "acknowledged write"), "."].concat());
+    [join_with_and(&counts), ".".to_owned(), lost.unwrap_or_default()].concat()
 }
 
 /// Describes the last second's requests.
 fn request_outcomes_text(offered: u32, in_time: u32, slowest: Option<Span>) -> String {
-    let slowest = slowest.map_or_else(String::new, |span| {
-        [" 99 of 100 took ", &span.0.div_ceil(1_000).to_string(), " ms at most."].concat()
-    });
-    let (offered, in_time) = (offered.to_string(), in_time.to_string());
-    ["In the last second ", &offered, " were asked for, and ", &in_time, " answered in time.", &slowest].concat()
+    let slowest = slowest.map_or_else(String::new, |span| [" The p99 latency was ", &format_span(span), "."].concat());
+    let (offered, in_time) = (count_with_noun(offered.into(), "new request"), pluralize(in_time.into(), "was", "were"));
+    format!("In the last second, users sent {offered}, and {in_time} answered in time.{slowest}")
 }
 
 const WIDTH: f32 = 560.0;
@@ -165,14 +175,16 @@ mod tests {
 
     #[test]
     fn a_run_stands_as_it_was_counted() {
-        let expected = "In the last second 40 were asked for, and 14 answered in time.";
+        let expected = "In the last second, users sent 40 new requests, and 14 were answered in time.";
         assert_eq!(request_outcomes_text(40, 14, None), expected);
         assert_eq!(
             request_outcomes_text(40, 14, Some(Span(150_001))),
-            [expected, " 99 of 100 took 151 ms at most."].concat()
+            [expected, " The p99 latency was 150 ms."].concat()
         );
-        assert_eq!(write_outcomes_text(0, 0, true), "No write acknowledged.");
-        assert_eq!(write_outcomes_text(1, 0, false), "1 write acknowledged, none lost.");
-        assert_eq!(write_outcomes_text(5, 2, false), "5 writes acknowledged, 2 lost.");
+        assert_eq!(requests_text(1, 0, 0, 0), "1 request has succeeded.");
+        assert_eq!(
+            requests_text(5, 2, 1, 1),
+            "5 requests have succeeded, 2 have failed and 1 is waiting. The leader lacks 1 acknowledged write."
+        );
     }
 }

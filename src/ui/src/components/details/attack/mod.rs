@@ -3,6 +3,7 @@
 mod options;
 mod session;
 
+use attacks::progress::count_faults;
 use attacks::verdict::Verdict;
 use attacks::{AttackedLab, Counterexample, DeclaredPromise, FaultGroup, Outcome};
 use check::history::Level;
@@ -76,7 +77,7 @@ pub(super) fn AttackSheet() -> impl IntoView {
     };
     let badge = move || verdict.get().and_then(|verdict| verdict.badge).filter(|_| !is_outdated());
     let sentence = move || match verdict.get().map(|verdict| verdict.sentence).unwrap_or_default() {
-        _ if is_outdated() => "You’ve changed the lab since this attack.".to_owned(),
+        _ if is_outdated() => "The lab no longer shows the run that was attacked.".to_owned(),
         sentence if progress.read().has_survived() && lacks_linearizability() => {
             sentence + " Linearizability wasn’t checked."
         }
@@ -126,11 +127,12 @@ fn Explanation(found: Counterexample, is_own_failure: bool) -> impl IntoView {
     use_lab().with_untracked(|state| {
         let actions =
             found.actions.iter().map(|action| view! { <li>{narration_view(state, action)}"."</li> }).collect_view();
+        let others = if count_faults(&found.marks) < found.actions.len() { ", including those that aren’t faults" } else { "" };
         view! {
             <div class="attack-found">
                 <p><b>{format!("“{}”: ", promise_name(state, &found.promise))}</b>{narration_view(state, &found.description)}"."</p>
                 <details open={found.actions.len() <= ACTIONS_SHOWN} hidden={is_own_failure || found.actions.is_empty()}>
-                    <summary>{format!("What it takes: {}", count_with_noun(found.actions.len() as u64, "step"))}</summary>
+                    <summary>{format!("What it takes: {}{others}", count_with_noun(found.actions.len() as u64, "step"))}</summary>
                     <ol>{actions}</ol>
                 </details>
             </div>
@@ -146,7 +148,12 @@ fn Buttons(session: Session, is_own_failure: Signal<bool>) -> impl IntoView {
     let is_showing = move || session.shown_run.read().is_some();
     let has_nothing_to_add = move || is_own_failure.get() && !session.is_outdated(lab);
     let fixed = Memo::new(move |_| {
-        session.target.read().as_ref().and_then(AttackedLab::fixed).filter(|_| has_nothing_to_add())
+        session
+            .target
+            .read()
+            .as_ref()
+            .and_then(AttackedLab::fixed)
+            .filter(|_| progress.read().found.is_some() && !session.is_outdated(lab))
     });
     let attack_fix = move |_| {
         if let Some((_, scenario)) = fixed.get_untracked() {

@@ -75,7 +75,7 @@ pub(super) fn LogsSheet() -> impl IntoView {
             </Show>
         </div>
         <p class="logs-note">
-            "Solid: committed, and there to stay. Hollow: written, but this machine doesn’t know it to be committed. "
+            "Solid: committed. Hollow: written, but this machine doesn’t know it to be committed. "
             <span class="ptr-note">
                 "Below a cell, what a leader knows of that log: "
                 <span class="ptr is-match"><IndexMarker/></span>" the same as its own up to here ("<code>"matchIndex"</code>"), "

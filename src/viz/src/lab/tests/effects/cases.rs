@@ -47,9 +47,9 @@ fn only_the_crash_that_ends_the_majority_makes_a_difference() {
         state.crash_or_restart(others[nth]);
         sentence_at(&state, 3_000 + 2_000 * nth as u64)
     });
-    assert_eq!(sentences[0], "Nobody has noticed: four of five are still a majority.");
-    assert_eq!(sentences[1], "Nobody has noticed: three of five are still a majority.");
-    assert!(sentences[2].ends_with(", no server can commit a write right now."), "{}", sentences[2]);
+    assert!(sentences[0].ends_with(": four of five are still a majority."), "{}", sentences[0]);
+    assert!(sentences[1].starts_with("Nobody has noticed that you crashed ") && sentences[1].contains("three of five"));
+    assert!(sentences[2].ends_with(", no side has a majority, so no write can commit."), "{}", sentences[2]);
 }
 
 #[test]
@@ -77,6 +77,52 @@ fn a_setting_is_compared_with_the_settings_before_the_first_of_several_changes()
     assert_eq!(sentence_at(&state, 1_000), "Because of your change, her card was charged 30 instead of 60.");
     state.reset();
     assert!(effect(&state).is_none());
+}
+
+#[test]
+fn a_fix_counts_at_the_very_moment_of_the_violation() {
+    let state = lab_numbered("10-2");
+    state.seek(state.lab().scenario.until);
+    let violations = state.snapshot.get().view.invariants.iter().filter_map(|it| Some(it.violation.as_ref()?.at)).min();
+    state.seek(violations.unwrap());
+    state.set_setting("programs.service.2.remembers", "true").unwrap();
+    assert!(effect(&state).unwrap().finding.is_ok());
+}
+
+#[test]
+fn a_crash_gets_no_credit_for_failures_that_it_only_slows_down() {
+    let state = lab_numbered("25-1");
+    state.seek(ms(14_250));
+    state.crash_or_restart(server(&state, "D"));
+    assert_eq!(sentence_at(&state, 22_000), "Crashing D has changed little so far: requests fail with or without it.");
+    state.crash_or_restart(server(&state, "D"));
+    let sentence = sentence_at(&state, 29_000);
+    assert!(sentence.starts_with("Since you restarted D, ") && sentence.contains("succeeded"), "{sentence}");
+}
+
+#[test]
+fn why_says_what_a_fault_stopped_and_what_would_have_happened() {
+    let state = lab_numbered("11-1");
+    state.seek(ms(2_000));
+    state.crash_or_restart(server(&state, "DB"));
+    state.seek(ms(6_000));
+    let answer = state.short_answer(effect(&state).unwrap().event_to_explain.unwrap());
+    let steps: Vec<&str> = answer.events.iter().map(|event| &*event.text).collect();
+    assert_eq!(steps, ["You crash DB", "A message from A to DB is lost"]);
+    assert!(answer.conclusion.unwrap().starts_with("Without crashing DB, this would have happened at 22"));
+}
+
+#[test]
+fn the_faults_of_a_run_that_somebody_else_made_arent_the_readers() {
+    let state = begun(quiet());
+    state.seek(ms(1_000));
+    state.crash_or_restart(leader(&state));
+    let found = state.scenario.scenario().start().unwrap();
+    let own = state.show_other_run(found, ms(2_000));
+    assert!(effect(&state).is_none());
+    state.restore_run(own);
+    state.seek(ms(2_000));
+    assert!(effect(&state).is_some());
 }
 
 #[test]

@@ -163,7 +163,7 @@ impl Visit {
         self.differences += usize::from(effect.finding.is_ok());
         let holds = match &effect.finding {
             Ok(difference) => pair.confirms(difference, &self.state.lesson_text.stake),
-            Err(reason) => pair.supports(reason),
+            Err(reason) => pair.supports(reason, &self.state.lesson_text.stake),
         };
         if !holds {
             self.report("the runs say otherwise", &format!("{sentence} {:?}", effect.finding));
@@ -208,11 +208,13 @@ impl Visit {
         };
         let is_new = event.at > since && !others.iter().any(|other| letters(&other.text) == letters(&event.text));
         let actions = self.state.with_run(|run| run.reader_actions(Time::ZERO, event.at));
-        let leads_back = answer.conclusion.is_some() || answer.events.iter().any(|step| actions.contains(step));
+        let leads_back = answer.conclusion.is_some()
+            || answer.events.iter().any(|step| actions.iter().any(|action| action.id == step.id));
         if is_new && !leads_back && event.kind != EventKind::ActionRefused {
             self.report("Why? doesn't lead back", &event.text);
         }
         if let Some(conclusion) = &answer.conclusion {
+            println!("    {}", self.state.retell(conclusion));
             self.check_names(&self.state.retell(conclusion));
         }
     }

@@ -1,9 +1,9 @@
 //! Checks a stated effect against two fresh runs, by their events and their clients' records.
 
 use labs::Stake;
-use model::chart::METRICS_WINDOW;
+use model::chart::{METRICS_WINDOW, WindowCounts};
 use model::op::{Op, OpRecord, Outcome};
-use model::view::{EventKind, LedgerRow, Role, Status};
+use model::view::{EventKind, Figure, LedgerRow, Role, Status};
 use registry::{Run, Scenario};
 use sim::{ProcessId, Span, Time};
 
@@ -143,6 +143,14 @@ impl Pair {
                 let count = |run: &Run| match measure {
                     StreamMeasure::Answered => self.outcomes(run)[0],
                     StreamMeasure::Failed => self.outcomes(run)[1],
+                    StreamMeasure::Waiting => {
+                        let metrics = run.metrics().unwrap();
+                        let ended = |it: &WindowCounts| {
+                            it.answered_in_time + it.answered_late + it.refused_or_failed + it.timed_out
+                        };
+                        let windows = metrics.windows_between(Time::ZERO, self.now).iter();
+                        windows.fold(0, |waiting, it| waiting + it.requests_started - ended(it)).into()
+                    }
                     StreamMeasure::LongestWait => {
                         let wait = |op: &OpRecord| {
                             op.completion.as_ref().map_or(self.now, |(at, _)| *at).since(op.invoked_at).0
@@ -167,8 +175,10 @@ impl Pair {
                 };
                 value != baseline && self.both(count) == [*value, *baseline]
             }
-            Difference::Availability { is_available } => self.both(Self::can_commit) == [*is_available, !is_available],
-            Difference::Leader { leader, baseline } => {
+            Difference::Availability { is_available, .. } => {
+                self.both(Self::can_commit) == [*is_available, !is_available]
+            }
+            Difference::Leader { leader, baseline, .. } => {
                 let leads = |run: &Run, id: &ProcessId| run.view().nodes[id.index()].role == Role::Leader;
                 leader != baseline && leads(&self.runs[0], leader) && leads(&self.runs[1], baseline)
             }
@@ -190,7 +200,7 @@ impl Pair {
     }
 
     /// Returns whether the reason for "no difference" is true.
-    pub(super) fn supports(&self, reason: &Reason) -> bool {
+    pub(super) fn supports(&self, reason: &Reason, stake: &Stake) -> bool {
         let run = &self.runs[0];
         let ([succeeded, failed], [_, usually_failed]) = (self.outcomes(run), self.outcomes(&self.runs[1]));
         match reason {
@@ -221,12 +231,23 @@ impl Pair {
             }
             Reason::NoRequests => self.requests(run).is_empty(),
             Reason::RequestsSucceed => succeeded > 0 && failed == 0,
-            Reason::RequestsFailAnyway => failed > 0 && failed == usually_failed,
-            Reason::WithinChance => {
+            Reason::RequestsFailAnyway => failed > 0 && usually_failed > 0,
+            Reason::WithinChance(figure, usual) => {
+                self.both(|run| Self::figure(run, stake, &figure.label)) == [Some(figure.value), Some(*usual)]
+            }
+            Reason::FailuresWithinChance => {
                 failed.abs_diff(usually_failed) <= 3
                     || failed.abs_diff(usually_failed) * 2 <= failed.max(usually_failed)
             }
-            Reason::Unknown => failed == usually_failed && run.summary().figures == self.runs[1].summary().figures,
+            Reason::Unknown => {
+                let [figures, usual] = self.both(|run| run.summary().figures);
+                let is_same = |figure: &Figure| {
+                    usual
+                        .iter()
+                        .all(|it| (&it.name, it.label) != (&figure.name, figure.label) || it.value == figure.value)
+                };
+                failed == usually_failed && figures.iter().filter(|figure| !figure.is_noisy).all(is_same)
+            }
         }
     }
 }
