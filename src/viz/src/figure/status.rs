@@ -7,7 +7,7 @@ use model::view::{EventKind, EventView};
 use pictures::snapshot::Snapshot;
 use pictures::words;
 use reactive_graph::prelude::*;
-use sim::{EventId, Initiator, Span};
+use sim::{EventId, Initiator};
 
 use crate::figure::narration::render_narration;
 use crate::lab::attempt::PASSED_NOTICE;
@@ -18,8 +18,9 @@ const USUAL_LETTERS_MAX: usize = 118;
 /// The most that fit in a smaller font, which has room for another line.
 const LETTERS_MAX: usize = 175;
 
-/// How long a headline is shown beside an effect, in real time at the lab's own speed.
-const NEWS_AGE_MAX: Span = Span::from_secs(3);
+const BROKEN_PROMISE: &str = "Broken promise:";
+/// The most letters of a promise's name that go into the badge.
+const BADGE_LETTERS_MAX: usize = 32;
 
 /// Draws the latest notice, or else what is going on: in the lesson's narration or, once the reader has changed the
 /// run, in generated sentences. It is empty while the code that describes events is loading.
@@ -60,10 +61,10 @@ pub(crate) fn render_status_line(state: &LabState) -> Markup {
     let promise = broken.filter(|_| notice.is_empty()).map(|invariant| state.promise_name(invariant));
     let length = |text: Option<&String>| text.map_or(0, |text| text.chars().count());
     let letters = length(lessons.map(|it| &it.text).or(headline.as_ref().map(|it| &it.text)))
-        + promise.as_ref().map_or(0, |name| name.chars().count() + "Broken promise: ".len());
+        + promise.as_ref().map_or(0, |name| name.chars().count() + BROKEN_PROMISE.len());
     html! {
         (render_length_mark(letters))
-        @if let Some(promise) = promise { span.broken { "Broken promise: " (promise) "." } " " } @else if !notice.is_empty() { b { (notice) } " " }
+        @if let Some(promise) = promise { (render_broken_promise(BROKEN_PROMISE, &promise)) " " } @else if !notice.is_empty() { b { (notice) } " " }
         @if let Some(goal) = reached {
             "Goal reached: " (words::render_caption(goal)) "."
         } @else {
@@ -113,23 +114,19 @@ fn render_effect(state: &LabState, effect: &EffectSummary, headline: Option<&Hea
     // A violation is told in full, even if nothing else fits.
     if let Some((headline, invariant)) = headline.and_then(|headline| Some((headline, headline.violated_invariant?))) {
         let is_readers = effect.broken_invariants.contains(&invariant);
-        let promise = [
-            if is_readers { "You broke a promise: " } else { "Broken promise: " },
-            &state.promise_name(invariant),
-            ".",
-        ]
-        .concat();
+        let (lead, name) =
+            (if is_readers { "You broke a promise:" } else { BROKEN_PROMISE }, state.promise_name(invariant));
         let (text, shows_effect) = (told(headline), |all: &str| !is_readers && letters_with(all) <= LETTERS_MAX);
-        let all = [promise.as_str(), &text].concat();
+        let all = [lead, &name, &text].concat();
         return html! {
             (render_length_mark(if shows_effect(&all) { letters_with(&all) } else { all.chars().count() }))
-            span.broken { (promise) } " " (render(&text))
+            (render_broken_promise(lead, &name)) " " (render(&text))
             @if shows_effect(&all) { " " span.now-more { (render(&effect.sentence)) } }
             (render_why_button(state, state.event_to_explain(None))) (compare)
         };
     }
 
-    let news = headline.filter(|headline| is_news(state, headline, effect)).map(told);
+    let news = headline.filter(|_| effect.is_headline_news).map(told);
     let news = news.filter(|text| letters_with(text) <= USUAL_LETTERS_MAX);
     let of_news = || news.as_ref().and_then(|_| state.event_to_explain(None));
     let asks = effect.event_to_explain.or_else(of_news);
@@ -141,14 +138,12 @@ fn render_effect(state: &LabState, effect: &EffectSummary, headline: Option<&Hea
     }
 }
 
-/// Whether a headline adds something to an effect: it is of something that has just happened by itself. If new settings
-/// have made no difference, the run is narrated as usual.
-fn is_news(state: &LabState, headline: &Headline, effect: &EffectSummary) -> bool {
-    let is_readers =
-        state.with_run(|run| run.reader_actions(headline.at, headline.at)).iter().any(|it| it.id == headline.event);
-    let is_recent = state.now().since(headline.at).0 * u64::from(state.lab().slowdown.max(1)) <= NEWS_AGE_MAX.0;
-    let is_event = headline.has_causal_chain && is_recent && Some(headline.at) > effect.acted_at;
-    !is_readers && (is_event || (effect.acted_at.is_none() && !effect.has_mattered))
+/// A long name stays out of the red badge, which would otherwise fill two lines.
+fn render_broken_promise(lead: &str, name: &str) -> Markup {
+    html! {
+        @if name.chars().count() <= BADGE_LETTERS_MAX { span.broken { (lead) " " (name) "." } }
+        @else { span.broken { (lead) } " “" (name) "”." }
+    }
 }
 
 /// Tells the styles that the sentence needs a smaller font.

@@ -6,11 +6,14 @@ use model::headline::Headline;
 use pictures::people::with_client_names;
 use pictures::words::process_names;
 use reactive_graph::prelude::*;
-use sim::{EventId, Time};
+use sim::{EventId, Span, Time};
 
 use super::counterfactual::Effect;
 use super::explain::event_for_sentence;
 use super::state::{Announce, ControlHooks, EffectSummary, LabState};
+
+/// How long a headline is shown beside an effect, in real time at the lab's own speed.
+const NEWS_AGE_MAX: Span = Span::from_secs(3);
 
 impl ControlHooks {
     /// Returns the full table. The announcer is passed in because it belongs to a higher layer.
@@ -87,9 +90,19 @@ pub(crate) fn headline(state: &LabState, at: Time) -> Option<Headline> {
 
 fn summarize_effect(state: &LabState) -> Option<EffectSummary> {
     let Effect { finding, sentence, broken_invariants, event_to_explain, .. } = state.compute_effect()?;
+    let is_headline_news =
+        headline(state, state.now()).is_some_and(|headline| is_news(state, &headline, finding.is_ok()));
+    Some(EffectSummary { sentence: state.retell(&sentence), is_headline_news, broken_invariants, event_to_explain })
+}
+
+/// Whether a headline adds something to an effect: it is of something that has just happened by itself. If new settings
+/// have made no difference, the run is narrated as usual.
+fn is_news(state: &LabState, headline: &Headline, has_mattered: bool) -> bool {
     let acted_at = state.latest_change().filter(|change| !change.is_of_settings()).map(|change| change.last_at);
-    let (sentence, has_mattered) = (state.retell(&sentence), finding.is_ok());
-    Some(EffectSummary { sentence, has_mattered, acted_at, broken_invariants, event_to_explain })
+    let readers = state.with_run(|run| run.reader_actions(headline.at, headline.at));
+    let is_recent = state.now().since(headline.at).0 * u64::from(state.lab().slowdown.max(1)) <= NEWS_AGE_MAX.0;
+    let is_event = headline.has_causal_chain && is_recent && Some(headline.at) > acted_at;
+    readers.iter().all(|action| action.id != headline.event) && (is_event || (acted_at.is_none() && !has_mattered))
 }
 
 fn on_snapshot_change(state: &LabState, is_due: bool) {

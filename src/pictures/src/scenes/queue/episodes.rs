@@ -10,6 +10,9 @@ use crate::canvas::{Anchor, Label, Priority, Rect, Scale, TextStyle, Wording, po
 use crate::number::write_path_command;
 use crate::scenes::scene_canvas::SceneCanvas;
 
+/// The longest outage that counts as a restart.
+const RESTART_TIME_MAX: Span = Span::from_secs(1);
+
 /// The time without a failure after which a system counts as recovered.
 const QUIET: Span = Span::from_millis(700);
 /// The most episodes that get a label.
@@ -55,10 +58,12 @@ pub(super) fn find(canvas: &SceneCanvas<'_>, view: &QueueingView) -> Vec<Episode
             let (long, short) = match span.status {
                 Status::Paused if to == span.from => (name + " pauses", "pause"),
                 Status::Paused => (format_span(to.since(span.from)) + " pause", "pause"),
+                // After a long outage, "restart" would seem to be its cause.
+                _ if to < now && to.since(span.from) > RESTART_TIME_MAX => (name + " was down", "down"),
                 _ if to < now && had_backlog(view, node.id, span.from) => {
-                    ("crash empties the queue".to_owned(), "crash")
+                    ("restart empties the queue".to_owned(), "restart")
                 }
-                _ if to < now => (name + " was down", "down"),
+                _ if to < now => (name + " restarts", "restart"),
                 _ => (name + " is down", "down"),
             };
             all.push(Episode { from: span.from, to, stopped: Some(node.id), wordings: [long, short.to_owned()] });

@@ -93,7 +93,7 @@ fn an_answer_shows_cause_and_consequence_and_the_opening_neither() {
         ("sinkhole", &["looks idle", "lost its data", "fails instantly", "|21%|"]),
         ("a-short-stall", &["3 s pause", "still failing", "come back as retries", "wasted work", "|570|"]),
         ("with-a-budget", &["20 allowed", "stale requests", "shedding clears", "|841|"]),
-        ("a-cold-cache", &["S was down", "too late to be cached", "|216|"]),
+        ("a-cold-cache", &["S restarts", "too late to be cached", "|216|"]),
     ];
     for (id, phrases) in cases {
         let (state, block) = (lab(id, &[]), labs().find(|block| block.lab.id == id).unwrap());
@@ -103,7 +103,7 @@ fn an_answer_shows_cause_and_consequence_and_the_opening_neither() {
         assert!(opening >= 2_000 && !phrases.iter().any(|phrase| text.contains(phrase)), "{id}: {text}");
     }
     assert_says(&solved_challenge_lab("one-slow-machine"), 25_000, &["hedged", "10× slower", "p99 now"]);
-    assert_says(&solved_challenge_lab("bring-it-back"), 20_000, &["crash empties the queue", "no more retries"]);
+    assert_says(&solved_challenge_lab("bring-it-back"), 20_000, &["restart empties the queue", "no more retries"]);
 }
 
 #[test]

@@ -218,6 +218,9 @@ impl LabState {
     pub(crate) fn consequences(&self, id: EventId) -> Option<(Vec<EventView>, Option<String>)> {
         let (counterfactual, change, now) = (self.counterfactual(), self.latest_change()?, self.now());
         let action = self.with_run(|run| change.events(run)).into_iter().find(|action| action.id == id)?;
+        // The short chain has the action's brief wording.
+        let action =
+            self.with_run(|run| run.short_cause_chain(id)).into_iter().next().map_or(action, |step| step.event);
         let stopped = self.compute_effect().and_then(|effect| effect.stopped_message);
         let period = stopped.as_ref().unwrap_or(&action).at..now;
         let mut events: Vec<EventView> = [action].into_iter().chain(stopped).collect();

@@ -211,13 +211,13 @@ impl Wording {
             Reason::NoRequests => unnoticed_by("No client", "there has been no request since"),
             Reason::RequestsSucceed => unnoticed_by("No client", "requests still succeed"),
             Reason::RequestsFailAnyway => {
-                format!("{subject} has changed little so far: requests fail with or without it.")
+                format!("{subject} has made little difference so far: requests fail with or without it.")
             }
             Reason::WithinChance(figure, usual) => {
-                format!("{subject} has changed little so far: {}.", figure.phrase(Some(*usual)))
+                format!("{subject} has made little difference so far: {}.", figure.phrase(Some(*usual)))
             }
-            Reason::FailuresWithinChance => format!("{subject} has changed little for the clients so far."),
-            Reason::Unknown if self.has_clients => format!("{subject} has changed nothing for the clients so far."),
+            Reason::FailuresWithinChance => format!("{subject} has made little difference to the clients so far."),
+            Reason::Unknown if self.has_clients => format!("{subject} has made no difference to the clients so far."),
             Reason::Unknown => format!("{subject} has made no difference to the outcome so far."),
         }
     }
@@ -238,6 +238,9 @@ fn describe_stream(measure: StreamMeasure, value: u64, baseline: u64) -> String 
     match measure {
         StreamMeasure::Failed => count("request", ["has failed", "have failed"], "would have"),
         StreamMeasure::StaleReads => count("read", ["was stale", "were stale"], "would have been"),
+        StreamMeasure::Answered if baseline == 0 => {
+            count("request", ["has succeeded", "have succeeded"], "") + ". Otherwise none would have"
+        }
         StreamMeasure::Answered => count("request", ["has succeeded", "have succeeded"], "would have"),
         StreamMeasure::Waiting => count("request", ["is waiting", "are waiting"], "would be"),
         StreamMeasure::LongestWait => format!("the longest wait has been {long} instead of {usual_long}"),

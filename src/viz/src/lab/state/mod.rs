@@ -319,10 +319,8 @@ pub(crate) struct ControlHooks {
 pub(crate) struct EffectSummary {
     /// A sentence, in the lesson's terms.
     pub(crate) sentence: String,
-    /// Whether the change has made a difference.
-    pub(crate) has_mattered: bool,
-    /// The time of its last action; `None` if it is a change of settings.
-    pub(crate) acted_at: Option<Time>,
+    /// Whether the run's headline adds something to that.
+    pub(crate) is_headline_news: bool,
     /// The invariants that it is to blame for.
     pub(crate) broken_invariants: Vec<&'static str>,
     /// The event for *Why?*.

@@ -94,7 +94,10 @@ fn a_crash_gets_no_credit_for_failures_that_it_only_slows_down() {
     let state = lab_numbered("25-1");
     state.seek(ms(14_250));
     state.crash_or_restart(server(&state, "D"));
-    assert_eq!(sentence_at(&state, 22_000), "Crashing D has changed little so far: requests fail with or without it.");
+    assert_eq!(
+        sentence_at(&state, 22_000),
+        "Crashing D has made little difference so far: requests fail with or without it."
+    );
     state.crash_or_restart(server(&state, "D"));
     let sentence = sentence_at(&state, 29_000);
     assert!(sentence.starts_with("Since you restarted D, ") && sentence.contains("succeeded"), "{sentence}");
