@@ -212,7 +212,7 @@ describe('by keyboard only', () => {
     await tabTo(page, plate, '.menu form:has([data-act="step"]) input');
     await page.keyboard.type('-150');
     for (const key of ['Enter', ']', ']', ']', 'Space']) await page.keyboard.press(key);
-    await said(/Broken promise: Causality/);
+    await said(/You broke a promise: “A write never loses/);
     // The moment is noted in the page: on a busy machine the run has gone on by the time this test asks.
     await plate.now().evaluate((line) => new MutationObserver(() => {
       if (line.textContent.startsWith('Solved.')) window.solvedAt ??= Number(line.closest('.plate').querySelector('[data-clock]').dataset.us);

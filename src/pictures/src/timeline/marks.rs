@@ -2,6 +2,7 @@
 
 use std::borrow::Cow;
 
+use labs::AttackMode;
 use maud::{Markup, html};
 use model::collections::members::Members;
 use model::op::Admin;
@@ -225,8 +226,10 @@ fn short_label(facts: &LabFacts<'_>, mark: &TimelineMark) -> &'static str {
 }
 
 fn event_label_and_object(mark: &TimelineMark, story: &RunOverview, facts: &LabFacts<'_>) -> (String, Option<String>) {
-    // A scene names the harm itself, in plainer words than the invariant's.
-    if mark.event.kind == EventKind::Violation && facts.lesson_text.stake.has_scene() {
+    // A scene or the lab's own promise names the harm, in plainer words than the invariant's.
+    let has_own_words =
+        facts.lesson_text.stake.has_scene() || matches!(facts.lesson_text.attack, AttackMode::Promise(_));
+    if mark.event.kind == EventKind::Violation && has_own_words {
         return ("promise broken".to_owned(), None);
     }
     let is_violated = |one: &&InvariantView| one.violation.as_ref().is_some_and(|first| first.event == mark.event.id);

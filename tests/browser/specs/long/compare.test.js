@@ -44,7 +44,14 @@ describe('two runs side by side', () => {
       assert.match(await plate.root.locator('.compare-first').textContent(), /You crash D/);
 
       // Both go on with the one clock.
-      for (let on = 0; on < 10; on += 1) await plate.step();
+      if (viewport === wide) {
+        for (let on = 0; on < 10; on += 1) await plate.step();
+      } else {
+        // The sheet covers the lab there.
+        await by[how](plate.root.getByRole('button', { name: 'Play both' }));
+        await plate.until('them to play', ({ us }) => us > now.us);
+        await by[how](plate.root.getByRole('button', { name: 'Pause both' }));
+      }
       const later = await plate.state();
       // The second is what that branch itself shows at this moment.
       const beside = await shown(plate);
@@ -70,7 +77,7 @@ describe('two runs side by side', () => {
       await until('the comparison to end', () => plate.root.locator('.compare').count(), (count) => count === 0);
       await plate.root.focus();
       await page.keyboard.press('Shift+B');
-      for (let on = 0; on < 400 && (await plate.state()).us < later.us; on += 1) await plate.step();
+      await plate.root.evaluate((root, detail) => root.dispatchEvent(new CustomEvent('seek', { detail })), later.us);
       assert.deepEqual((await plate.state()).nodes, beside);
       assert.deepEqual([record.errors, record.breaches], [[], []]);
       await context.close();

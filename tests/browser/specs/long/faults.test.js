@@ -101,7 +101,7 @@ const deeds = [
   { kind: 'Request of a client to append', of: 'all', client: 'c2', choose: { key: 'z', value: '3' }, press: 'append', says: /You ask c2 to append/ },
   { kind: 'Request of a client to compare', of: 'all', client: 'c1', choose: { expected: '', value: '4' }, press: 'cas', says: /You ask c1 to .*4/ },
   { kind: 'Crash of a follower', of: node('E'), press: 'crash', says: /You crash E/ },
-  { kind: 'Wipe', of: node('E'), press: 'wipe', says: /You empty E's disk/ },
+  { kind: 'Wipe', of: node('E'), press: 'wipe', says: /You wipe E's disk/ },
   { kind: 'Restart', of: node('E'), press: 'restart', says: /You restart E/ },
   { kind: 'Crash', of: node('D'), press: 'crash', says: /You crash D/ },
 ];

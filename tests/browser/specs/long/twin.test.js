@@ -38,7 +38,7 @@ describe('the plate in words', () => {
     test(`its sentences tell the moment: who leads, what is cut, each node, what is on its way, what holds: ${where}`, async () => {
       const { plate, words, context, record } = await open(options);
       for (const [ms, sentences] of [
-        [2_250, [/At 2250 ms there are 5 nodes: A, B, C, D and E\. Two nodes believe that they lead: A in term 2 and D in term 3\./, /At 2000 ms the lesson cut A, B and c1 from C, D, E and c2\./, /The network is in 2 pieces: A and B; C, D and E\./, /Node A, term 2: leader\. 9 log entries, 8 known committed\./, /Its timer runs out in \d+ ms\./, /Client c1 has waited 250 ms for x = 4\./, /No promise is broken\./]],
+        [2_250, [/At 2250 ms there are 5 nodes: A, B, C, D and E\. Two nodes believe that they lead: A in term 2 and D in term 3\./, /At 2000 ms the lesson cut A, B and c1 from C, D, E and c2\./, /The network is in 2 pieces: A and B; C, D and E\./, /Node A, term 2: leader\. 9 log entries, 8 known committed\./, /Its timer runs out in \d+ ms\./, /c1 has waited 250 ms for x = 4\./, /No promise is broken\./]],
         [1_000, [/At 1000 ms there are 5 nodes/, /A leads in term 2\./, /Node C, down: crashed\./]],
         [0, [/No node leads\./, /Node E, term 0: follower\. Empty log\./]],
       ]) {
@@ -150,7 +150,8 @@ describe('the plate in words', () => {
       await plate.button('heal').press('Enter');
       assert.ok(Object.values((await plate.state()).links).every((cut) => cut === 'none'));
       assert.ok(await plate.button('heal').isDisabled());
-      assert.ok(await plate.button('cut').evaluate((one) => one === document.activeElement), 'to the one beside it');
+      assert.ok(await plate.button('cut').isDisabled(), 'the challenge’s one fault is used');
+      assert.ok(await plate.button('write').evaluate((one) => one === document.activeElement), 'to the nearest that can');
       await context.close();
     });
 

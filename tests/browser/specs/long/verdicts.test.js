@@ -98,7 +98,7 @@ describe('the promises', () => {
       assert.ok(Object.values(others).every(({ is }) => is === 'kept'));
       assert.equal(await panel.locator('.safety').getAttribute('aria-label'), 'Promises, 1 broken');
       const told = await panel.locator('.breach').innerText();
-      assert.match(told, /Leader completeness broke at 2257 ms:/);
+      assert.match(told, /“No committed write is lost or replaced” broke at 2257 ms:/);
       assert.match(told, /E leads term 3 without entry 9 \(term 2\), which B committed in term 2\./, 'the two facts');
       assert.match(told, /The promise: A committed entry is in the log of every leader of a later term\./, 'the rule');
       const [red, label, quiet] = await panel.evaluate((root) => {
@@ -140,7 +140,7 @@ describe('the promises', () => {
       assert.equal(await why.getAttribute('aria-pressed'), 'true');
       const answer = panel.locator('[data-why]');
       assert.equal(await answer.getAttribute('data-why'), await why.getAttribute('data-event'));
-      assert.match(await answer.innerText(), /Why\? The promise “Leader completeness” is broken[^]*The lesson cuts A, B and c1 from C, D, E and c2/, 'back to the cut');
+      assert.match(await answer.innerText(), /Why\? The promise “No committed write is lost or replaced” is broken[^]*The lesson cuts A, B and c1 from C, D, E and c2/, 'back to the cut');
       await plate.playhead().focus();
       await plate.page.keyboard.press('End');
       await show.press('Enter');
@@ -168,9 +168,9 @@ describe('the promises', () => {
   test('it is spoken assertively, once: not again on the way back and forth', async () => {
     const { plate, context } = await halfIsEnough();
     await playToStop(plate);
-    const spoken = () => plate.page.evaluate(() => window.spoken.filter((text) => text.includes('Leader completeness')));
+    const spoken = () => plate.page.evaluate(() => window.spoken.filter((text) => text.includes('is broken')));
     await until('it to be spoken', spoken, (all) => all.length > 0);
-    assert.deepEqual(await spoken(), ['The promise “Leader completeness” is broken: E leads term 3 without entry 9 (term 2), which B committed in term 2.']);
+    assert.deepEqual(await spoken(), ['The promise “No committed write is lost or replaced” is broken: E leads term 3 without entry 9 (term 2), which B committed in term 2.']);
     for (const way of ['back', 'back', 'back', 'on', 'on', 'on']) await plate.step(way);
     await plate.start();
     await plate.end();

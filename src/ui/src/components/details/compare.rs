@@ -2,7 +2,7 @@
 
 use leptos::prelude::*;
 use viz::dom::page::focus;
-use viz::figure::command::DetailsCommand;
+use viz::figure::command::{CoreCommand, DetailsCommand};
 use viz::lab::comparison_targets::{ComparisonCandidate, ComparisonTarget};
 use viz::lab::sheet::Sheet;
 use viz::lab::state::LabState;
@@ -27,6 +27,9 @@ pub(super) fn CompareSheet() -> impl IntoView {
     view! {
         <Show when=move || lab.with(|state| state.comparison.runs.get().is_some())>
             <div class="compare" role="group" aria-label="Two runs side by side" tabindex="-1">
+                <button class="btn only-narrow compare-play" type="button" on:click=move |_| lab.send(CoreCommand::TogglePlay)>
+                    {move || if lab.with(|state| state.playback.playing.get()) { "Pause both" } else { "Play both" }}
+                </button>
                 <Picture part="compare" draw=render_both_runs class="compare-pair"/>
                 {lab.reactive_view(first_difference_view)}
                 <button class="btn compare-end" type="button" data-do="compare" on:click=move |_| lab.update(LabState::end_comparison)>"End the comparison"</button>

@@ -59,9 +59,18 @@ fn invariant_status_view(state: &LabState, invariant: &InvariantView, is_unteste
         }
         None => ("kept", "", view! { <Icon name="ok"/> }.into_any(), ""),
     };
+    // A promise that takes several checks is listed by those.
+    let promise = state.promise_name(invariant.name);
+    let is_part =
+        state.snapshot.get().view.invariants.iter().filter(|it| state.promise_name(it.name) == promise).count() > 1;
+    let (name, whole) = if is_part {
+        (invariant.name.to_owned(), format!(" It’s a part of the promise “{promise}”."))
+    } else {
+        (promise, String::new())
+    };
     view! {
         <li class=class data-promise=status>
-            <details><summary>{mark}{state.promise_name(invariant.name)}</summary><p>{format!("{}.{note}", invariant.description)}</p></details>
+            <details><summary>{mark}{name}</summary><p>{format!("{}.{whole}{note}", invariant.description)}</p></details>
         </li>
     }
     .into_any()
@@ -72,7 +81,7 @@ fn violation_details_view(state: &LabState, invariant: &InvariantView) -> Option
     let (at, event) = (violation.at, violation.event);
     let view = view! {
         <div class="breach">
-            <p><b>{state.promise_name(invariant.name)}</b>{format!(" broke at {}: ", state.format_time(at))}{narration_view(state, &violation.description)}"."</p>
+            <p><b>{format!("“{}”", state.promise_name(invariant.name))}</b>{format!(" broke at {}: ", state.format_time(at))}{narration_view(state, &violation.description)}"."</p>
             <p class="breach-rule">{format!("The promise: {}.", invariant.description)}</p>
             <p class="breach-do"><SeekButton at class="btn" label="Show me that moment"/><EventButton event class="btn" label=render_plain_label("Why?")/></p>
             {(state.focus.selection.get() == Selection::Event(event)).then(|| cause_chain_view(state))}
