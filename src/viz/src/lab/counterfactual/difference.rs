@@ -70,6 +70,7 @@ impl Difference {
 }
 
 /// What is read from a run's state at one moment.
+#[derive(Clone)]
 struct Reading {
     figures: Vec<StoryFigure>,
     /// Each server's value of the story's key, unless it is down.
@@ -136,15 +137,17 @@ impl<'a> Runs<'a> {
     ) -> Self {
         let now = run.cursor_time();
         let moments = [now - jitter, now, now + jitter];
-        let mut baseline_view = View::default();
-        let baseline_readings = moments.map(|at| {
+        let mut read_at = |at| {
             baseline.seek(at);
-            if at == now {
-                baseline_view = baseline.brief_view();
-            }
-            Reading::of(baseline, stake)
-        });
-        let invariants = baseline.brief_view().invariants.into_iter();
+            (Reading::of(baseline, stake), baseline.brief_view())
+        };
+        let before = (jitter > Span::ZERO).then(|| read_at(moments[0]).0);
+        let (reading, baseline_view) = read_at(now);
+        let after = (jitter > Span::ZERO).then(|| read_at(moments[2]));
+        let invariants = after.as_ref().map_or(&baseline_view, |(_, view)| view).invariants.iter();
+        let soon_violated = invariants.filter(|it| it.violation.is_some()).map(|it| it.name).collect();
+        let baseline_readings =
+            [before, None, after.map(|(reading, _)| reading)].map(|it| it.unwrap_or_else(|| reading.clone()));
         let (metrics, baseline_metrics, baseline_overview) = (run.metrics(), baseline.metrics(), baseline.overview());
         let totals = |metrics: Option<&_>, lanes: &[ClientLane], to| {
             metrics.map_or_else(|| Totals::of_lanes(lanes, from, to), |metrics| Totals::of_metrics(metrics, from, to))
@@ -158,7 +161,7 @@ impl<'a> Runs<'a> {
             baseline_totals: moments.map(|at| totals(baseline_metrics.as_ref(), &baseline_overview.client_lanes, at)),
             baseline_overview,
             baseline_readings,
-            soon_violated: invariants.filter(|it| it.violation.is_some()).map(|it| it.name).collect(),
+            soon_violated,
             copies_key: stake.copies_key(),
             is_person: run.scenario().clients.iter().map(|client| client.op_interval.is_none()).collect(),
             is_under_load: metrics.is_some(),

@@ -107,7 +107,12 @@ impl LabState {
     }
 
     /// Returns the most by which two runs' timings differ by chance: a round trip, or what nobody would see.
-    pub(crate) fn jitter(&self) -> Span {
+    ///
+    /// Under load that is left to statistics, because to look at other moments would replay thousands of events.
+    fn jitter(&self) -> Span {
+        if self.lab().scenario.protocol.tier_count() > 0 {
+            return Span::ZERO;
+        }
         let latency = self.scenario.with(|scenario: &Scenario| match scenario.network.quality.latency {
             sim::Latency::Fixed(span) | sim::Latency::Uniform(_, span) => span,
             sim::Latency::LongTail { usual, .. } => usual + usual,
