@@ -40,8 +40,8 @@ describe('labs of different protocols', () => {
     assert.equal(await rate.getByRole('combobox').inputValue(), '800', 'as the run has it');
     await rate.getByRole('combobox').selectOption('140');
     await rate.getByRole('button').click();
-    await plate.now().filter({ hasText: 'You ask c1 to send 140 requests a second.' }).waitFor();
-    assert.match(await plate.root.locator('[data-part="heard"]').textContent(), /c1 hears that rate = 140 is written/);
+    await plate.now().filter({ hasText: 'You ask the client to send 140 requests a second.' }).waitFor();
+    assert.match(await plate.root.locator('[data-part="heard"]').textContent(), /he client hears that rate = 140 is written/);
     await context.close();
   });
 
