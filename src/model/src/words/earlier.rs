@@ -379,8 +379,19 @@ pub(super) const PREVIOUS_WORDS: &[(&str, &str)] = &[
     // coordination
     (" continues after ", " goes on with its program after "),
     (" is paid out, but {n} is booked.", " is paid out, {n} is booked."),
+    // Listed by verb, because the refusal of a protocol's own operation has always read as it does today.
+    ("'s request to read {what} is refused", " fails to read {what}: it is refused, and not done"),
+    ("'s request to write {what} is refused", " fails to write {what}: it is refused, and not done"),
+    ("'s request to append {what} is refused", " fails to append {what}: it is refused, and not done"),
+    ("'s request to set {what} is refused", " fails to set {what}: it is refused, and not done"),
+    ("'s request to delete {what} is refused", " fails to delete {what}: it is refused, and not done"),
+    ("'s request to take {what} is refused", " fails to take {what}: it is refused, and not done"),
+    ("'s request to send {what} is refused", " fails to send {what}: it is refused, and not done"),
+    ("'s request to hand {what} is refused", " fails to hand {what}: it is refused, and not done"),
+    ("'s request to add {what} is refused", " fails to add {what}: it is refused, and not done"),
+    ("'s request to remove {what} is refused", " fails to remove {what}: it is refused, and not done"),
+    ("'s request to let {what} is refused", " fails to let {what}: it is refused, and not done"),
     // Words that several sentences have gained. These come last, because other sentences have always had them.
-    ("'s request to {what} is refused", " fails to {what}: it is refused, and not done"),
     ("'s write of ", "'s "),
     ("'s read of ", "'s read "),
     (" receives the ", " receives "),

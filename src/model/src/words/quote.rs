@@ -121,6 +121,12 @@ mod tests {
     use super::has_words;
 
     #[test]
+    fn a_sentence_that_was_never_reworded_has_no_earlier_wording() {
+        assert!(has_words("c1's request to read x is refused", "c1 fails to read x"));
+        assert!(!has_words("Customers's request to place order 24 is refused", "Customers fails"));
+    }
+
+    #[test]
     fn a_released_wording_names_the_same_event_and_no_other() {
         let cases = [
             ("The attack crashes A", "The lesson crashes A", "You crash A"),

@@ -378,7 +378,7 @@ mod tests {
             latency: Some(sim::Latency::Fixed(sim::Span::from_millis(90))),
             ..sim::LinkOverride::default()
         };
-        for (at, change) in [(1_200, Some(slow)), (1_260, None)] {
+        for (at, change) in [(1_200, Some(slow)), (1_230, None), (1_260, Some(slow)), (1_290, None)] {
             state.seek(ms(at));
             assert!(state.apply_action(Action::Shape { from: None, to: None, both_ways: true, change }));
         }
