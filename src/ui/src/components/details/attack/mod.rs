@@ -157,7 +157,7 @@ fn Buttons(session: Session, is_own_failure: Signal<bool>) -> impl IntoView {
     });
     let attack_fix = move |_| {
         if let Some((_, scenario)) = fixed.get_untracked() {
-            session.start_on_fix(lab, scenario);
+            session.start_on_fix(lab, &scenario);
             let handle = lab.handle();
             after_render(move || _ = handle.find("[data-attack-go]").inspect(focus));
         }

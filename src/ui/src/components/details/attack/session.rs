@@ -121,11 +121,11 @@ impl Session {
     }
 
     /// Attacks the lab with the settings that fix it, and shows that run.
-    pub(super) fn start_on_fix(self, lab: LabContext, run: Scenario) {
+    pub(super) fn start_on_fix(self, lab: LabContext, run: &Scenario) {
         let story_end = lab
             .with_untracked(|state| state.lesson_text.sentences.last().map_or(Time::ZERO, |it| it.at).max(state.now()));
         self.start_on_scenario(lab, run.clone());
-        self.show_run_in_lab(lab, &run, story_end.min(run.until), "the run with the fix".to_owned());
+        self.show_run_in_lab(lab, run, story_end.min(run.until), "the run with the fix".to_owned());
     }
 
     fn start_on_scenario(self, lab: LabContext, run: Scenario) {
