@@ -211,8 +211,8 @@ impl LabState {
             let has_preceded = change.is_of_settings() || !actions.is_empty();
             let is_needed =
                 has_preceded && !blame::happens_anyway(&event, change, &mut counterfactual.baseline_of(change)?.run);
-            let sentence = [&self.wording_of(change).without(), ", this wouldn’t have happened."].concat();
-            is_needed.then_some(Blame { actions, sentence })
+            let sentence = || [&self.wording_of(change).without(), ", this wouldn’t have happened."].concat();
+            is_needed.then(|| Blame { actions, sentence: sentence() })
         });
         counterfactual.blame.replace(Some((id, blame.clone())));
         blame
