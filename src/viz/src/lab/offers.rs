@@ -2,7 +2,7 @@
 
 use model::Op;
 use reactive_graph::prelude::*;
-use sim::{Action, ClockChange, ProcessId};
+use sim::{Action, ClockChange, ProcessId, Time};
 
 use super::state::LabState;
 
@@ -25,6 +25,24 @@ impl LabState {
     pub fn refusal_of_faults(&self) -> Option<String> {
         // Any machine's clock can jump at any time, so only the state of the lab can stand in the way.
         self.refusal_for(&Action::SetClock { target: ProcessId(0).into(), change: ClockChange::Step(1) })
+    }
+
+    /// Applies the action of a control in the text, which is offered at every moment. If the run is over, the action goes
+    /// into its last quarter, after all earlier ones, and the rest is played again. Returns whether it was accepted.
+    pub(crate) fn apply_control(&self, action: Action<Op>) -> bool {
+        let end = self.with_run(|run| run.end_time());
+        if self.now() < end {
+            return self.apply_action(action);
+        }
+        let last_action = self.with_script(|script| script.iter().map(|it| it.at).filter(|at| *at < end).max());
+        self.seek(last_action.unwrap_or_default().max(Time(end.0 - end.0 / 4)));
+        let is_accepted = self.apply_action(action);
+        if is_accepted {
+            self.play_to(None);
+        } else {
+            self.seek(end);
+        }
+        is_accepted
     }
 
     /// Returns the entries of a server's short menu.

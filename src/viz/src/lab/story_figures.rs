@@ -10,6 +10,8 @@ use registry::Run;
 /// A number that the reader can see in the lab.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct StoryFigure {
+    /// Identifies it in another run, where it may have another label.
+    pub(crate) name: String,
     /// The words beside it, which may begin with the sign of its unit.
     pub(crate) label: String,
     pub(crate) value: i64,
@@ -32,7 +34,7 @@ pub(crate) enum FigureKind {
 /// Returns the figures at a run's cursor.
 pub(crate) fn story_figures(run: &Run, stake: &Stake) -> Vec<StoryFigure> {
     let mut figures = Vec::new();
-    let mut add = |label: &str, value, kind| figures.push(StoryFigure { label: label.replace('*', ""), value, kind });
+    let mut add = |label: &str, value, kind| figures.push(StoryFigure::new(label, label, value, kind));
     if stake.ledger.is_some() || stake.inventory.is_some() || !stake.tallies.is_empty() {
         let impact = run.business_impact(&stake.impact_query());
         if let Some(ledger) = &stake.ledger {
@@ -52,12 +54,16 @@ pub(crate) fn story_figures(run: &Run, stake: &Stake) -> Vec<StoryFigure> {
             Figure { is_noisy: true, .. } => FigureKind::Noisy,
             _ => FigureKind::Other,
         };
-        add(figure.label.unwrap_or(&figure.name), figure.value, kind);
+        figures.push(StoryFigure::new(&figure.name, figure.label.unwrap_or(&figure.name), figure.value, kind));
     }
     figures
 }
 
 impl StoryFigure {
+    fn new(name: &str, label: &str, value: i64, kind: FigureKind) -> Self {
+        Self { name: name.replace('*', ""), label: label.replace('*', ""), value, kind }
+    }
+
     /// Formats a value in the figure's unit: `€12`.
     fn format_value(&self, value: i64) -> String {
         let (prefix, suffix) = Unit::split(&self.label).0.affixes();

@@ -1,6 +1,8 @@
 //! The run without a change.
 
-use registry::{Run, Scenario};
+use std::rc::Rc;
+
+use registry::Run;
 use sim::{Span, Time};
 
 use super::change::Change;
@@ -11,7 +13,7 @@ const SLICE: Span = Span::from_millis(50);
 const LAG_MAX: Span = Span::from_secs(1);
 
 pub(super) struct Baseline {
-    scenario: Scenario,
+    change: Rc<Change>,
     pub(super) run: Run,
     /// Whether something couldn't be drawn because it was behind.
     pub(super) is_awaited: bool,
@@ -21,13 +23,18 @@ pub(super) struct Baseline {
 
 impl Baseline {
     /// Returns `None` if the scenario is invalid without the change, as when an action names a server that it added.
-    pub(super) fn start(change: &Change) -> Option<Self> {
+    pub(super) fn start(change: &Rc<Change>) -> Option<Self> {
         let run = change.baseline.start().ok()?;
-        Some(Self { scenario: change.baseline.clone(), run, is_awaited: false, has_halted: false })
+        Some(Self { change: Rc::clone(change), run, is_awaited: false, has_halted: false })
     }
 
-    pub(super) fn is_for(&self, change: &Change) -> bool {
-        self.scenario == change.baseline
+    /// Takes on a change if this is its baseline too, as it is for each value of a slider. Returns whether it is.
+    pub(super) fn adopt(&mut self, change: &Rc<Change>) -> bool {
+        let is_same = Rc::ptr_eq(&self.change, change) || self.change.baseline == change.baseline;
+        if is_same {
+            self.change = Rc::clone(change);
+        }
+        is_same
     }
 
     pub(super) fn is_far_behind(&self, now: Time) -> bool {

@@ -31,6 +31,13 @@ fn is_change(scenario: &Scenario, scheduled: &Scheduled) -> bool {
     scheduled.by == Initiator::Reader && !is_ordinary_request
 }
 
+const fn is_cut(action: &Action<Op>) -> bool {
+    matches!(
+        action,
+        Action::Partition { .. } | Action::PartitionOneWay { .. } | Action::Isolate(_) | Action::Cut { .. }
+    )
+}
+
 fn changes_in(scenario: &Scenario) -> impl Iterator<Item = &Scheduled> {
     scenario.script.iter().filter(|scheduled| is_change(scenario, scheduled))
 }
@@ -99,6 +106,17 @@ impl Change {
     pub(crate) fn is_repair(&self) -> bool {
         let is_repair = |action: &Action<Op>| !action.is_fault() && !matches!(action, Action::Request { .. });
         !self.is_of_settings() && self.actions.iter().all(is_repair)
+    }
+
+    pub(super) fn is_cut(&self) -> bool {
+        !self.is_of_settings() && self.actions.iter().all(is_cut)
+    }
+
+    /// Whether all that it does is to stop messages: on a link, or at a machine that no longer takes them.
+    pub(super) fn only_stops_messages(&self) -> bool {
+        let stops_machine =
+            |action: &Action<Op>| matches!(action, Action::Crash(_) | Action::CrashTorn { .. } | Action::Pause(_));
+        !self.is_of_settings() && self.actions.iter().all(|action| is_cut(action) || stops_machine(action))
     }
 
     pub(crate) fn is_fault(&self) -> bool {

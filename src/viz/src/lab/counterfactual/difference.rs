@@ -186,7 +186,7 @@ impl<'a> Runs<'a> {
             .or_else(|| self.stream(&[StreamMeasure::LongestWait, StreamMeasure::Answered, StreamMeasure::P99Latency]))
             .or_else(|| self.leader())
             .or_else(|| self.copy())
-            .or_else(|| self.new_figure().filter(|_| !change.is_of_settings()))
+            .or_else(|| self.new_figure().filter(|_| !change.is_of_settings() && !change.is_repair()))
             .or_else(|| self.figure(|kind| kind == FigureKind::Noisy))
             .or_else(|| broken_promise(false))
             .or_else(|| kept_promise(false))
@@ -196,7 +196,7 @@ impl<'a> Runs<'a> {
     pub(super) fn slight_difference(&self) -> Option<(StoryFigure, i64)> {
         let mut figures = self.reading.figures.iter().filter(|figure| figure.kind != FigureKind::Noisy);
         figures.find_map(|figure| {
-            let usual = self.baseline_readings[1].figures.iter().find(|other| other.label == figure.label)?;
+            let usual = self.baseline_readings[1].figures.iter().find(|other| other.name == figure.name)?;
             (usual.value != figure.value).then(|| (figure.clone(), usual.value))
         })
     }
@@ -227,7 +227,7 @@ impl<'a> Runs<'a> {
     fn figure(&self, is_wanted: impl Fn(FigureKind) -> bool) -> Option<Difference> {
         self.reading.figures.iter().find_map(|figure| {
             let namesakes =
-                self.baseline_readings.each_ref().map(|it| it.figures.iter().find(|it| it.label == figure.label));
+                self.baseline_readings.each_ref().map(|it| it.figures.iter().find(|it| it.name == figure.name));
             let usual = namesakes[1].filter(|usual| is_wanted(figure.kind) || is_wanted(usual.kind))?;
             let values = || namesakes.iter().flatten().map(|other| other.value);
             let is_in_range = (values().min()?..=values().max()?).contains(&figure.value);
@@ -239,7 +239,7 @@ impl<'a> Runs<'a> {
     /// Returns the first figure that only this run has, such as the number of nodes that haven't heard of a crash.
     fn new_figure(&self) -> Option<Difference> {
         let is_known = |figure: &StoryFigure| {
-            self.baseline_readings.iter().flat_map(|reading| &reading.figures).any(|other| other.label == figure.label)
+            self.baseline_readings.iter().flat_map(|reading| &reading.figures).any(|other| other.name == figure.name)
         };
         let is_new = |figure: &&StoryFigure| figure.value != 0 && figure.kind != FigureKind::Noisy && !is_known(figure);
         self.reading

@@ -67,9 +67,9 @@ struct Counterfactual {
 
 impl Counterfactual {
     /// Returns a change's baseline, which takes the place of any other.
-    fn baseline_of(&self, change: &Change) -> Option<RefMut<'_, Baseline>> {
+    fn baseline_of(&self, change: &Rc<Change>) -> Option<RefMut<'_, Baseline>> {
         let mut slot = self.baseline.borrow_mut();
-        if slot.as_ref().is_none_or(|baseline| !baseline.is_for(change)) {
+        if slot.as_mut().is_none_or(|baseline| !baseline.adopt(change)) {
             *slot = Baseline::start(change);
         }
         RefMut::filter_map(slot, Option::as_mut).ok()

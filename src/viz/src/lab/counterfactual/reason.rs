@@ -2,7 +2,7 @@
 
 use model::view::Status;
 use pictures::snapshot::Snapshot;
-use sim::{Action, ProcessId};
+use sim::ProcessId;
 
 use super::change::Change;
 use super::difference::Runs;
@@ -46,11 +46,7 @@ impl Reason {
         if !change.is_fault() {
             return Self::Unknown;
         }
-        let stops_messages = |action: &Action<_>| {
-            use Action as A;
-            matches!(action, A::Crash(_) | A::Pause(_) | A::Cut { .. } | A::Isolate(_) | A::Partition { .. })
-        };
-        let can_stop_messages = change.actions.iter().all(stops_messages);
+        let can_stop_messages = change.only_stops_messages();
         // With a calendar, machines fail and send no messages.
         let has_messages = runs.snapshot.view.calendar.is_none();
         match majority(runs.snapshot).filter(|_| can_stop_messages) {

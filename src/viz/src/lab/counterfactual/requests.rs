@@ -1,7 +1,7 @@
 //! Compares how the clients' requests fared in two runs.
 
 use model::chart::{LatencyHistogram, Metrics, WindowCounts};
-use model::view::{ClientLane, OpSpan, Verdict};
+use model::view::{ClientLane, OpEnd, OpSpan, Verdict};
 use sim::{EventId, ProcessId, Span, Time};
 
 /// A latency percentile means little with fewer requests than this.
@@ -73,8 +73,13 @@ pub(super) struct Totals {
     pub(super) latest_failure: Option<EventId>,
 }
 
+/// Returns how a request ended, if it has by then.
+fn completion_by(op: &OpSpan, at: Time) -> Option<&OpEnd> {
+    op.completion.as_ref().filter(|end| end.at <= at)
+}
+
 fn fate_at(op: &OpSpan, now: Time) -> Fate {
-    let Some(end) = op.completion.as_ref().filter(|end| end.at <= now) else { return Fate::Waiting };
+    let Some(end) = completion_by(op, now) else { return Fate::Waiting };
     match end.verdict {
         Verdict::Ok => {
             Fate::Answered { result: op.is_read.then(|| end.result_label.clone()), after: end.at.since(op.from) }
@@ -100,7 +105,7 @@ impl RequestDifference {
     /// Compares the requests of a client that acts only when asked, one by one.
     pub(super) fn find_all(lane: &ClientLane, baseline: &ClientLane, period: Period) -> Vec<Self> {
         let Period { from, now, jitter } = period;
-        let ended_at = |op: &OpSpan| op.completion.as_ref().map(|end| end.at).filter(|at| *at <= now);
+        let ended_at = |op: &OpSpan| completion_by(op, now).map(|end| end.at);
         let pairs = lane.ops.iter_from(0).zip(baseline.ops.iter_from(0)).enumerate();
         let compare = |(nth, (op, other)): (usize, (&OpSpan, &OpSpan))| {
             let (fate, baseline) = (fate_at(op, now), fate_at(other, now));
@@ -113,7 +118,7 @@ impl RequestDifference {
                 }
                 _ => fate != baseline,
             };
-            let event = op.completion.as_ref().filter(|end| end.at <= now).map(|end| end.event);
+            let event = completion_by(op, now).map(|end| end.event);
             let is_in_period = ended_at(op).is_none_or(|at| at >= from);
             (differs && is_in_period).then_some(Self {
                 client: lane.process,
@@ -141,7 +146,7 @@ impl Totals {
     pub(super) fn of_lanes(lanes: &[ClientLane], from: Time, to: Time) -> Self {
         let mut totals = Self::default();
         for op in lanes.iter().flat_map(|lane| lane.ops.iter_from(0)).filter(|op| op.from <= to) {
-            let end = op.completion.as_ref().filter(|end| end.at <= to);
+            let end = completion_by(op, to);
             if end.is_some_and(|end| end.at < from) {
                 continue;
             }

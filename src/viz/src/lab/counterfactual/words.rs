@@ -64,13 +64,6 @@ const fn verb_phrases(action: &Action<model::Op>) -> Option<[&'static str; 2]> {
     })
 }
 
-const fn is_cut(action: &Action<model::Op>) -> bool {
-    matches!(
-        action,
-        Action::Partition { .. } | Action::PartitionOneWay { .. } | Action::Isolate(_) | Action::Cut { .. }
-    )
-}
-
 impl Wording {
     pub(super) fn of(change: &Change, events: &[EventView], view: &View, stake: &Stake) -> Self {
         let names = process_names(view);
@@ -92,7 +85,7 @@ impl Wording {
             Some([past, gerund]) => {
                 (Some(["you ", &past.replace('#', &targets)].concat()), gerund.replace('#', &targets))
             }
-            None if !change.is_of_settings() && change.actions.iter().all(is_cut) => of_noun("your cut"),
+            None if change.is_cut() => of_noun("your cut"),
             None if change.actions.iter().all(|action| first.map(discriminant) == Some(discriminant(action))) => {
                 of_noun("your change")
             }

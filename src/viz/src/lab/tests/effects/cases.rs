@@ -214,3 +214,45 @@ fn no_fault_is_offered_at_the_end_or_in_a_challenge_that_allows_none() {
     assert!(state.offers_for_server(ProcessId(0)).is_empty());
     assert_eq!(state.refusal_of_faults().unwrap(), "This challenge allows no faults.");
 }
+
+#[test]
+fn a_control_in_the_text_still_works_when_the_run_is_over() {
+    let state = lab_numbered("11-1");
+    let end = state.with_run(|run| run.end_time());
+    state.seek(end);
+    assert!(state.apply_control(Action::Crash(server(&state, "DB").into())));
+    assert!(state.now() < end && state.playback.playing.get(), "it plays what comes of the action");
+    state.seek(end);
+    assert!(effect(&state).unwrap().sentence.contains("you crashed"));
+    assert!(state.apply_control(Action::Restart(server(&state, "DB").into())), "it comes after the crash");
+}
+
+#[test]
+fn every_kind_of_cut_or_crash_that_leaves_a_majority_says_so() {
+    for is_cut in [false, true] {
+        let mut lab = quiet();
+        lab.scenario.clients.clear();
+        let state = begun(lab);
+        state.seek(ms(1_000));
+        let one = followers(&state)[0];
+        let rest = (0..5).map(ProcessId).filter(|id| *id != one).map(Into::into).collect();
+        assert!(state.apply_action(if is_cut {
+            Action::PartitionOneWay { groups: vec![vec![one.into()], rest] }
+        } else {
+            Action::CrashTorn { target: one.into(), kept_writes: 0 }
+        }));
+        let sentence = sentence_at(&state, 3_000);
+        assert!(sentence.ends_with(": four of five are still a majority."), "{sentence}");
+    }
+}
+
+#[test]
+fn a_figure_that_only_changes_its_label_is_no_effect() {
+    let state = lab_numbered("17-1");
+    state.seek(ms(1_000));
+    state.crash_or_restart(server(&state, "n14"));
+    let sentence = sentence_at(&state, 30_000);
+    assert!(sentence.ends_with("seconds to find out.") || sentence.contains(" instead of "), "{sentence}");
+    state.crash_or_restart(server(&state, "n14"));
+    assert!(!sentence_at(&state, 35_000).contains("node crashed"));
+}

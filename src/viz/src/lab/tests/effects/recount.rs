@@ -68,10 +68,10 @@ impl Pair {
         }
     }
 
-    fn figure(run: &Run, stake: &Stake, label: &str) -> Option<i64> {
+    fn figure(run: &Run, stake: &Stake, name: &str) -> Option<i64> {
         let mut successes = run.op_history();
         successes.retain(|op| op.completion.as_ref().is_some_and(|(_, outcome)| is_success(outcome)));
-        if let Some(ledger) = stake.ledger.as_ref().filter(|ledger| ledger.recorded_heading == label) {
+        if let Some(ledger) = stake.ledger.as_ref().filter(|ledger| ledger.recorded_heading == name) {
             let rows = run.business_impact(&stake.impact_query()).ledger.recorded_by_servers;
             return if ledger.compares_counts {
                 rows.len().try_into().ok()
@@ -79,7 +79,7 @@ impl Pair {
                 Some(LedgerRow::sum_successful(&rows))
             };
         }
-        if let Some(nth) = stake.tallies.iter().position(|tally| tally.accepted_label.replace('*', "") == label) {
+        if let Some(nth) = stake.tallies.iter().position(|tally| tally.accepted_label.replace('*', "") == name) {
             let kind = stake.tallies[nth].op_kind;
             successes.retain(|op| {
                 op.invoked_at >= stake.tally_since.unwrap_or_default()
@@ -90,17 +90,13 @@ impl Pair {
                 None => successes.len().try_into().ok(),
             };
         }
-        if label == "Sold in all" {
+        if name == "Sold in all" {
             return Some(
                 successes.iter().map(|it| if let Op::Take { count, .. } = it.op { count.into() } else { 0 }).sum(),
             );
         }
         // `course`'s tests hold the protocols' own figures against the trace.
-        run.summary()
-            .figures
-            .iter()
-            .find(|figure| figure.label.unwrap_or(&figure.name) == label)
-            .map(|figure| figure.value)
+        run.summary().figures.iter().find(|figure| figure.name == name).map(|figure| figure.value)
     }
 
     fn can_commit(run: &Run) -> bool {
@@ -119,7 +115,7 @@ impl Pair {
             }
             Difference::Figure { figure, baseline } => {
                 Some(figure.value) != *baseline
-                    && self.both(|run| Self::figure(run, stake, &figure.label)) == [Some(figure.value), *baseline]
+                    && self.both(|run| Self::figure(run, stake, &figure.name)) == [Some(figure.value), *baseline]
             }
             Difference::Requests(requests) => requests.iter().all(|request| {
                 let results = self.both(|run| {
@@ -233,7 +229,7 @@ impl Pair {
             Reason::RequestsSucceed => succeeded > 0 && failed == 0,
             Reason::RequestsFailAnyway => failed > 0 && usually_failed > 0,
             Reason::WithinChance(figure, usual) => {
-                self.both(|run| Self::figure(run, stake, &figure.label)) == [Some(figure.value), Some(*usual)]
+                self.both(|run| Self::figure(run, stake, &figure.name)) == [Some(figure.value), Some(*usual)]
             }
             Reason::FailuresWithinChance => {
                 failed.abs_diff(usually_failed) <= 3
@@ -241,11 +237,8 @@ impl Pair {
             }
             Reason::Unknown => {
                 let [figures, usual] = self.both(|run| run.summary().figures);
-                let is_same = |figure: &Figure| {
-                    usual
-                        .iter()
-                        .all(|it| (&it.name, it.label) != (&figure.name, figure.label) || it.value == figure.value)
-                };
+                let is_same =
+                    |figure: &Figure| usual.iter().all(|it| it.name != figure.name || it.value == figure.value);
                 failed == usually_failed && figures.iter().filter(|figure| !figure.is_noisy).all(is_same)
             }
         }
