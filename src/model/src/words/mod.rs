@@ -10,6 +10,7 @@ mod cause_link;
 mod earlier;
 mod format;
 pub mod lazy;
+mod letter_pairs;
 mod names;
 mod op;
 mod pattern;

@@ -1,64 +1,63 @@
 //! Lab files name an event by quoting a part of its sentence. A quote of a released wording still names that event.
 
 use super::earlier::{ANY_NUMBER, FIRST_WORDS, INVARIANT_NAMES, PREVIOUS_WORDS};
+use super::letter_pairs::{LetterPairs, pairs_of_patterns};
 use super::pattern::replace_pattern;
 
-/// The [`letter_pairs`] of each pattern in [`PREVIOUS_WORDS`]. A run has too many events to try them all on each.
-static PATTERN_PAIRS: [u128; PREVIOUS_WORDS.len()] = {
-    let (mut pairs, mut index) = ([0; PREVIOUS_WORDS.len()], 0);
-    while index < pairs.len() {
-        pairs[index] = letter_pairs(PREVIOUS_WORDS[index].0, true);
-        index += 1;
-    }
-    pairs
-};
+/// The letter pairs of today's side of each rewording. A run has too many events to try them all on each.
+static PREVIOUS_PAIRS: [LetterPairs; PREVIOUS_WORDS.len()] = pairs_of_patterns(PREVIOUS_WORDS);
+static FIRST_PAIRS: [LetterPairs; FIRST_WORDS.len()] = pairs_of_patterns(FIRST_WORDS);
 
 /// Whether a sentence has these words, or had them in a released wording.
 pub fn has_words(sentence: &str, quote: &str) -> bool {
-    if sentence.contains(quote) {
+    let needed = LetterPairs::of_quote(quote);
+    let is_quoted = |wording: &str, pairs: LetterPairs| {
+        pairs.has(&needed) && contains(&with_plain_numbers(wording), &with_plain_numbers(quote))
+    };
+    let is_or_was_quoted = |wording: &str, pairs: LetterPairs| {
+        is_quoted(wording, pairs)
+            || first_wording(wording, pairs).is_some_and(|first| is_quoted(&first, LetterPairs::of(&first)))
+    };
+    let mut pairs = LetterPairs::of(sentence);
+    if pairs.has(&needed) && sentence.contains(quote) {
         return true;
     }
-    let plain_quote = with_plain_numbers(quote);
-    let is_quoted = |wording: &str| contains(&with_plain_numbers(wording), &plain_quote);
-    let renamed = INVARIANT_NAMES.iter().filter(|_| sentence.starts_with("The promise"));
-    let mut wording = renamed.fold(sentence.to_owned(), |text, (today, earlier)| text.replace(today, earlier));
-    let mut pairs = letter_pairs(&wording, false);
-    for ((today, earlier), needed) in PREVIOUS_WORDS.iter().zip(&PATTERN_PAIRS) {
-        if needed & !pairs != 0 {
+    let mut wording = sentence.to_owned();
+    if sentence.starts_with("The promise") {
+        wording = INVARIANT_NAMES.iter().fold(wording, |text, (today, earlier)| text.replace(today, earlier));
+        pairs = LetterPairs::of(&wording);
+    }
+    for ((today, earlier), pattern_pairs) in PREVIOUS_WORDS.iter().zip(&PREVIOUS_PAIRS) {
+        if !pairs.has(pattern_pairs) {
+            continue;
+        }
+        let next = replace_pattern(&wording, today, earlier);
+        if next == wording {
             continue;
         }
         // A pattern may also fit a sentence that it wasn't written for, so each step on the way back counts.
-        let next = replace_pattern(&wording, today, earlier);
-        if next != wording && (is_quoted(&wording) || is_quoted(&first_wording(&wording))) {
+        if is_or_was_quoted(&wording, pairs) {
             return true;
         }
-        (pairs, wording) = (letter_pairs(&next, false), next);
+        (pairs, wording) = (LetterPairs::of(&next), next);
     }
-    is_quoted(&wording) || is_quoted(&first_wording(&wording))
+    is_or_was_quoted(&wording, pairs)
 }
 
-fn first_wording(sentence: &str) -> String {
-    // The book has always "rejected" a token.
-    let applies =
-        |(today, _): &&(&str, &str)| sentence.contains(today) && !(*today == " rejects " && sentence.contains("token"));
-    let earlier =
-        FIRST_WORDS.iter().filter(applies).fold(sentence.to_owned(), |text, (today, then)| text.replace(today, then));
-    if sentence.contains(" redelivers order ") { [earlier.trim_end_matches('.'), " again"].concat() } else { earlier }
-}
-
-/// Hashes each pair of adjacent bytes to a bit. A text can only match a pattern if it has all of the pattern's bits.
-const fn letter_pairs(text: &str, is_pattern: bool) -> u128 {
-    let (bytes, mut pairs, mut index, mut is_in_placeholder) = (text.as_bytes(), 0, 1, false);
-    while index < bytes.len() {
-        let (first, second) = (bytes[index - 1], bytes[index]);
-        is_in_placeholder |= first == b'{' || second == b'{';
-        if !(is_pattern && is_in_placeholder) {
-            pairs |= 1 << (first.wrapping_mul(31).wrapping_add(second) % 128);
+/// Returns `None` if the first release had the same words. `pairs` are the sentence's.
+fn first_wording(sentence: &str, pairs: LetterPairs) -> Option<String> {
+    let mut earlier: Option<String> = None;
+    for ((today, then), today_pairs) in FIRST_WORDS.iter().zip(&FIRST_PAIRS) {
+        // The book has always "rejected" a token.
+        if pairs.has(today_pairs) && sentence.contains(today) && !(*today == " rejects " && sentence.contains("token"))
+        {
+            earlier = Some(earlier.as_deref().unwrap_or(sentence).replace(today, then));
         }
-        is_in_placeholder &= first != b'}' || second == b'{';
-        index += 1;
     }
-    pairs
+    if pairs.has(&const { LetterPairs::of("redelivers") }) && sentence.contains(" redelivers order ") {
+        return Some([earlier.as_deref().unwrap_or(sentence).trim_end_matches('.'), " again"].concat());
+    }
+    earlier
 }
 
 /// Writes durations in whole milliseconds and other numbers without separators: `1.5 s` becomes `1500 ms`.
