@@ -81,6 +81,16 @@ impl ChallengeAttempt {
         self.progress.is_some()
     }
 
+    /// Whether two attempts differ only in when the goals were checked, and in how near each was to holding.
+    pub(super) fn has_same_standing(&self, other: &Self) -> bool {
+        let states = |attempt: &Self| {
+            let progress = attempt.progress.as_ref()?;
+            Some((progress.is_passed(), progress.goals().iter().map(|(state, _)| *state).collect::<Vec<_>>()))
+        };
+        states(self) == states(other)
+            && (self.faults_used, self.is_over, &self.solution) == (other.faults_used, other.is_over, &other.solution)
+    }
+
     /// Whether enough time has passed since the last check.
     pub(super) fn is_check_due(&self, now: Time) -> bool {
         self.is_checking_goals() && now.0.abs_diff(self.checked_at.0) >= CHECK_INTERVAL_US

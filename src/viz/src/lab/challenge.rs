@@ -55,12 +55,12 @@ impl LabState {
     /// backdated to that moment, and the run is replayed.
     pub(crate) fn apply_switch(&self, action: Action<Op>) -> bool {
         let solution = self.challenge().map_or(&[][..], |challenge| &challenge.solution);
-        let Some(start) = solution.first().map(|act| act.at) else { return self.apply_action(action) };
+        let Some(start) = solution.first().map(|act| act.at) else { return self.apply_control(action) };
         let is_design = solution.iter().all(|act| act.at == start && written_key(&act.action).is_some());
         let is_tried =
             self.challenge.attempt.with_untracked(|trial| trial.is_checking_goals() && !trial.shows_solution);
         let Some(key) = written_key(&action).filter(|_| is_design && is_tried && self.now() > start) else {
-            return self.apply_action(action);
+            return self.apply_control(action);
         };
         let mut scenario = self.scenario.scenario();
         scenario.script.retain(|act| act.by != Initiator::Reader || written_key(&act.action) != Some(key));
@@ -117,7 +117,10 @@ impl LabState {
             }
         }
         let passes = new.solution.is_some() && old.solution.is_none();
-        if new != old {
+        if self.playback.playing.get_untracked() && new.has_same_standing(&old) {
+            // A change of the signal would redraw every part at once. Those that show findings follow the snapshot.
+            self.challenge.attempt.update_untracked(|attempt| *attempt = new);
+        } else if new != old {
             self.challenge.attempt.set(new);
         }
         // The challenge may be off screen, so show a notice. It names the goal, so `attempt` is updated first.

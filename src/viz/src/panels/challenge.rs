@@ -22,6 +22,8 @@ pub(crate) fn render_progress_line(state: &LabState) -> Markup {
     let Some(progress) = &attempt.progress else {
         return html! { b { "Your own setup. Start again to try the challenge." } };
     };
+    // During playback, findings change without notice.
+    state.snapshot.track();
     let left = (challenge.fault_budget > 0).then(|| challenge.fault_budget.saturating_sub(attempt.faults_used));
     let passed = if attempt.shows_solution { " Every goal is reached" } else { " Challenge passed" };
     render_standing(challenge, progress, left, passed, &|finding| goal_progress_text(state, finding))

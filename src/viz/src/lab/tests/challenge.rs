@@ -4,7 +4,7 @@ use check::{Goal, GoalProgress, GoalState, Predicate};
 use labs::{Challenge, Lab, NamedGoal, Size};
 use model::scenario::Scheduled;
 use reactive_graph::prelude::*;
-use sim::{Action, Initiator, ProcessId};
+use sim::{Action, Initiator, ProcessId, Span};
 
 use super::{begun, leader, ms, quiet, two_leaders_lab};
 use crate::lab::fixture::{course_labs, start_lab_with_settings};
@@ -156,7 +156,7 @@ fn a_solution_plays_past_a_violation_only_while_it_has_goals_left() {
         let state = begun(lab);
         state.start_challenge(Some(challenge));
         state.show_solution();
-        state.advance(sim::Span::from_millis(500));
+        state.advance(Span::from_millis(500));
         assert!((ms(2_100)..ms(2_200)).contains(&state.now()));
         assert_eq!(state.playback.playing.get_untracked(), plays_on);
     }
@@ -193,7 +193,7 @@ fn a_goal_that_holds_only_for_a_while_is_not_skipped_over() {
         state.seek(act.at);
         assert!(state.apply_action(act.action.clone()));
     }
-    state.skip_ahead(sim::Span::from_secs(1));
+    state.skip_ahead(Span::from_secs(1));
     assert!(state.challenge.attempt.get().solution.is_some());
 }
 
@@ -209,8 +209,24 @@ fn no_choice_of_calls_passes_unless_stock_is_synchronous() {
             let op = model::Op::Put { key: format!("policy/{service}"), value: mode.to_owned() };
             assert!(state.apply_action(Action::Request { to: ProcessId(5).into(), op }));
         }
-        state.skip_ahead(sim::Span::from_secs(20));
+        state.skip_ahead(Span::from_secs(20));
         let is_right = matches!(choice, ["now", "later" | "if_there", "later"]);
         assert_eq!(state.challenge.attempt.get().solution.is_some(), is_right, "{choice:?}");
     }
+}
+
+#[test]
+fn during_playback_only_a_goal_that_is_decided_changes_the_standing() {
+    let state = asked(Goal::Reach(Predicate::ElectionsAtLeast(2)));
+    crash_leader(&state);
+    state.toggle_play();
+    while !passed(&state) {
+        let before = state.challenge.attempt.get();
+        state.advance(Span::from_millis(20));
+        state.check_challenge_if_due();
+        let after = state.challenge.attempt.get();
+        assert!(after != before && state.now() < ms(3_000), "each check is recorded");
+        assert_eq!(after.has_same_standing(&before), !passed(&state), "at {}", state.now());
+    }
+    assert!(state.now() > ms(1_100));
 }
