@@ -130,11 +130,15 @@ impl AttackedLab {
     }
 }
 
-/// The worker's entry point. `job` holds a run code, an optional promise and a [`AttackOptions`]; see [`encode_message`].
+/// The worker's entry point. `job` holds a run code, an optional promise, [`AttackOptions`], and the distance between
+/// the seeds that this worker tries; see [`encode_message`].
 pub fn run_job(job: &str, report: &mut dyn FnMut(Report)) -> Result<(), String> {
-    let (code, declared_promise, options): (String, _, AttackOptions) = decode_message(job).ok_or(VERSION_MISMATCH)?;
+    let (code, declared_promise, options, seed_step): (String, _, AttackOptions, usize) =
+        decode_message(job).ok_or(VERSION_MISMATCH)?;
     let (scenario, _) = decode_run(&code).map_err(|error| error.to_string())?;
-    run(&AttackedLab { scenario, declared_promise }, &options, report)
+    let target = AttackedLab { scenario, declared_promise };
+    target.validate()?;
+    try_seeds(&target, &options, seed_step, report).map_err(|error| error.to_string())
 }
 
 /// Tries the options' seeds in order, and shrinks the first run that breaks the promise.
@@ -143,18 +147,19 @@ pub fn run_job(job: &str, report: &mut dyn FnMut(Report)) -> Result<(), String> 
 /// hide the failure that the reader is looking at.
 pub fn run(target: &AttackedLab, options: &AttackOptions, report: &mut dyn FnMut(Report)) -> Result<(), String> {
     target.validate()?;
-    try_seeds(target, options, report).map_err(|error| error.to_string())
+    try_seeds(target, options, 1, report).map_err(|error| error.to_string())
 }
 
 fn try_seeds(
     target: &AttackedLab,
     options: &AttackOptions,
+    seed_step: usize,
     report: &mut dyn FnMut(Report),
 ) -> Result<(), ValidationError> {
     let hunt_options = target.hunt_options(options);
     let checker = &hunt_options.checker;
     let original = target.original_run();
-    for seed in options.seeds() {
+    for seed in options.seeds().step_by(seed_step) {
         let (scenario, verdict) = if seed == 1
             && let verdict = checker.check(&original)?
             && verdict.broken.is_some()

@@ -5,6 +5,7 @@
 //! `cutset` calls them natively to check the lessons' claims. Errors are clauses that the page puts into a sentence.
 
 mod lab;
+mod merged_reports;
 mod message;
 mod options;
 pub mod plans;
@@ -16,6 +17,7 @@ mod shrink;
 pub mod verdict;
 
 pub use lab::{AttackedLab, DeclaredPromise, Fix, run, run_job};
+pub use merged_reports::MergedReports;
 pub use message::{decode_message, encode_message};
 pub use options::{AttackOptions, FaultGroup, Preset, RUN_COUNTS};
 pub use report::{Counterexample, Mark, Outcome, Report, RunReport, Violation};

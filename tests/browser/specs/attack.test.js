@@ -136,6 +136,20 @@ describe('an attack', () => {
     await context.close();
   });
 
+  test('shares slow runs among workers, and can be stopped and continued', async () => {
+    const { page, context, record, root } = await open('thirty-seconds', {}, 'consistency/partition/');
+    await page.evaluate(() => Object.defineProperty(navigator, 'hardwareConcurrency', { value: 3 }));
+    await button(root, 'Attack it').click();
+    await until('three workers', () => page.workers().length, (count) => count === 3);
+    await root.locator('[data-attack-go]').click();
+    await verdict(root, /^Stopped after/);
+    await until('the workers to end', () => page.workers().length, (count) => count === 0);
+    await root.locator('[data-attack-go]').click();
+    assert.match(await verdict(root, /^Survived/), /^Survived 200 runs/);
+    assert.deepEqual(record.errors, []);
+    await context.close();
+  });
+
   test('passes no challenge for the reader', async () => {
     const { page, context, root } = await open('aim-one-fault');
     await button(root, 'Attack it').click();

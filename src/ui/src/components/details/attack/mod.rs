@@ -2,6 +2,7 @@
 
 mod options;
 mod session;
+mod workers;
 
 use attacks::progress::count_faults;
 use attacks::verdict::Verdict;

@@ -1,9 +1,10 @@
 //! A lab's attack. It outlives its sheet, so closing that loses nothing.
 
 use core::cell::OnceCell;
+use std::rc::Rc;
 
 use attacks::progress::Progress;
-use attacks::{AttackOptions, AttackedLab, DeclaredPromise, FaultGroup, Preset, decode_message, encode_message};
+use attacks::{AttackOptions, AttackedLab, DeclaredPromise, FaultGroup, Preset, decode_message};
 use check::hunt::LabPromise;
 use leptos::prelude::*;
 use registry::Scenario;
@@ -11,7 +12,7 @@ use sim::Time;
 use viz::lab::drive::SetAsideRun;
 use viz::lab::state::LabState;
 
-use crate::components::attack::AttackWorker;
+use super::workers::Workers;
 use crate::components::context::LabContext;
 use crate::components::mounting::root_owner;
 
@@ -35,7 +36,7 @@ pub(super) struct Session {
     /// The number of the last counterexample that opened by itself.
     pub(super) opened_failure: StoredValue<Option<u32>>,
     own_run: StoredValue<Option<SetAsideRun>, LocalStorage>,
-    worker: StoredValue<AttackWorker, LocalStorage>,
+    workers: StoredValue<Rc<Workers>, LocalStorage>,
 }
 
 impl Session {
@@ -52,7 +53,7 @@ impl Session {
                 shown_run: RwSignal::default(),
                 opened_failure: StoredValue::default(),
                 own_run: StoredValue::new_local(None),
-                worker: StoredValue::new_local(AttackWorker::new(chunks, move |report| {
+                workers: StoredValue::new_local(Workers::new(chunks, move |report| {
                     progress.write().add_report(report);
                 })),
             }
@@ -152,15 +153,11 @@ impl Session {
             progress.forget_failure();
             progress.is_running = true;
         });
-        self.worker.write_value().start_job(&encode_message(&(
-            labs::encode_run(&target.scenario, Time::ZERO),
-            target.declared_promise,
-            rest,
-        )));
+        self.workers.get_value().start(&target, &rest);
     }
 
     pub(super) fn stop(self) {
-        self.worker.write_value().stop_job();
+        self.workers.read_value().stop();
         self.progress.write().is_running = false;
     }
 
