@@ -6,6 +6,7 @@
 
 import { launch, phone, until, visit } from '../lib/browser.js';
 import { Plate, mount } from '../lib/plate.js';
+import { forEachLab } from './course.js';
 import { serveBench } from './page.js';
 import { DESKTOP, SLOWER, TASK_BUDGET_MS, at, longestTask, ofPage, speed, took, traced } from './trace.js';
 
@@ -20,6 +21,8 @@ const labs = [
 ];
 /** How long each is played, in ms. */
 const PLAYED_MS = 10_000;
+/** The same for each lab of the course, and the median that leaves the slow phone half of a frame for layout and painting. */
+const [LAB_PLAYED_MS, LAB_MEDIAN_MS] = [800, 2];
 
 const script = new Set(['FireAnimationFrame', 'FunctionCall', 'EvaluateScript', 'EventDispatch', 'TimerFire', 'RunMicrotasks']);
 
@@ -130,6 +133,41 @@ async function gossipRate(browser, site) {
   return { rate, speed };
 }
 
+/** In the page: plays a lab from where it opens, and returns the time of each animation frame's callback in ms. */
+async function timeFrames(root, playedMs) {
+  const [request, times] = [window.requestAnimationFrame, []];
+  const wait = (ms) => new Promise((done) => setTimeout(done, ms));
+  root.querySelector('[data-do="play"]').click();
+  // The first frames compile the code.
+  await wait(200);
+  window.requestAnimationFrame = (callback) => request((at) => {
+    const begun = performance.now();
+    callback(at);
+    times.push(performance.now() - begun);
+  });
+  await wait(playedMs);
+  window.requestAnimationFrame = request;
+  root.querySelector('[data-do="play"].is-on')?.click();
+  return times.sort((a, b) => a - b);
+}
+
+/** Prints the costliest labs of the course, and the costliest of each scene. Returns the goals that they miss. */
+async function measureCourse(browser, site) {
+  const rows = [];
+  await forEachLab(browser, site, '', async (page, { id, name, scene }) => {
+    const times = await (await mount(page, id)).root.evaluate(timeFrames, LAB_PLAYED_MS);
+    if (times.length > 0) rows.push({ name, scene, median: at(times, 0.5), p95: at(times, 0.95) });
+  });
+  rows.sort((a, b) => b.median - a.median);
+  const index = await speed(browser);
+  console.log(`\n${`${rows.length} labs on a machine of ${index.toFixed(0)}, the costliest`.padEnd(80)}median    p95`);
+  for (const { name, scene, median, p95 } of rows.filter((row, nth) => nth < 10 || row === rows.find((other) => other.scene === row.scene))) {
+    console.log(`${name.padEnd(62)}${String(scene).padEnd(18)}${median.toFixed(1).padStart(6)}${p95.toFixed(1).padStart(7)}`);
+  }
+  const slow = rows.filter(({ median }) => median * index / DESKTOP > LAB_MEDIAN_MS);
+  return slow.map(({ name, median }) => `${name}: a median of ${(median * index / DESKTOP).toFixed(1)} ms, and ${LAB_MEDIAN_MS} ms may be`);
+}
+
 const bench = await serveBench([...labs, { name: 'seven' }]);
 const browser = await launch();
 const over = [];
@@ -158,6 +196,7 @@ try {
     console.log(`${line}; the page's thread takes ${busy.toFixed(1)} of a frame's 16.7 ms`);
     if (Math.round(rate) < 60) over.push(`${line}, and it should be 60`);
   }
+  over.push(...await measureCourse(browser, bench.site));
   const gossip = await gossipRate(browser, bench.site);
   const line = `100 gossiping nodes: ${gossip.rate.toFixed(1)} frames a second, ${gossip.speed.toFixed(2)} times as fast as life`;
   console.log(line);

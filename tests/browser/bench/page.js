@@ -14,7 +14,7 @@ const plate = async (file) => {
 
 /**
  * Serves the built site, and beside it a page `/bench/NAME/` for each lab file `NAME.toml` here: the head of a lesson
- * with that lab as its body. `like` is a lesson that runs the same protocol, unless that is Raft.
+ * with that lab as its body. `like` is a lesson with the same protocol and scene, unless that is Raft's.
  */
 export async function serveBench(labs) {
   const site = await serve();

@@ -4,24 +4,20 @@
 // Once that lab is complete, they tap *Details and settings*.
 
 import { launch, visit } from '../lib/browser.js';
-import { pages, serve } from '../lib/site.js';
+import { lessons, pages, serve } from '../lib/site.js';
+import { isChosen } from './course.js';
 import { DESKTOP, SLOWER, TASK_BUDGET_MS, at, speed } from './trace.js';
 
 const phone = { viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true };
 const line = { offline: false, latency: 150, downloadThroughput: 1.6e6 / 8, uploadThroughput: 750e3 / 8 };
-const VISITS = Number(process.env.VISITS ?? 5);
+const VISITS = Number(process.env.VISITS ?? 3);
 
-/** The goals in ms, for a page whose first lab runs Raft, and for any other. */
-const RAFT = { painted: 1_800, lives: 3_000, details: 1_000 };
-const OTHER = { painted: 1_800, lives: 3_500, details: 1_000 };
+/** The goals in ms. */
+const GOALS = { painted: 1_800, lives: 3_000, details: 1_000 };
 const visited = [
-  { what: 'home', path: pages.home, goals: { ...RAFT, task: TASK_BUDGET_MS } },
-  { what: 'the lesson on elections', path: pages.lesson, goals: RAFT },
-  { what: 'the lesson on partitions', path: 'consistency/partition/', goals: OTHER },
-  { what: 'lesson 1', path: 'what-breaks/the-computer-you-didnt-know-existed/', goals: OTHER },
-  // Its protocol has the most code.
-  { what: 'the first lesson on load', path: 'scaling/one-big-box-first/', goals: OTHER },
-];
+  { what: 'home', path: pages.home, goals: { ...GOALS, task: TASK_BUDGET_MS } },
+  ...lessons().map((path) => ({ what: path.split('/')[1], path, goals: GOALS })),
+].filter(({ path }) => isChosen(path));
 const columns = { painted: 'text painted', lives: 'lab lives', complete: 'is complete', task: 'longest task', details: 'details open' };
 
 /** Runs in the page: resolves `window.visited` once the first lab is complete. */
@@ -44,10 +40,10 @@ function watch() {
   }).observe({ type: 'paint' });
   window.visited = new Promise((done) => {
     new MutationObserver(() => {
-      const { dataset } = document.querySelector('[data-lab]');
-      // A scene keeps its poster until the lab is complete.
-      const hasScene = document.querySelector('[data-lab]').querySelector('.has-scene');
-      if ((hasScene ? 'complete' : 'mounted') in dataset) times.lives ??= performance.now();
+      const plate = document.querySelector('[data-lab]');
+      const { dataset } = plate;
+      // It can move once its own drawing has replaced the poster.
+      if ('mounted' in dataset && plate.querySelector('.stage-svg.is-live')) times.lives ??= performance.now();
       if (!('complete' in dataset)) return;
       times.complete ??= performance.now();
       setTimeout(done, 1_000, times);
@@ -76,6 +72,8 @@ async function measure(browser, address) {
   await page.goto(address);
   const times = await page.evaluate(() => window.visited);
   await page.evaluate(watchDetails);
+  // A lab holds back its controls until it is touched.
+  await page.locator('[data-lab]').first().evaluate((plate) => plate.setAttribute('data-awake', ''));
   await page.locator('[data-lab] .to-closer').first().tap();
   times.details = await page.evaluate(() => window.opened);
   await context.close();
@@ -87,7 +85,7 @@ const [site, browser] = await Promise.all([serve(), launch()]);
 const missed = [];
 try {
   const ms = (value) => (value > 0 ? `${value.toFixed(0)} ms` : `<= ${TASK_BUDGET_MS} ms`);
-  const row = (name, cells) => console.log(`${name.padEnd(36)}${cells.map((cell) => cell.padStart(14)).join('')}`);
+  const row = (name, cells) => console.log(`${name.padEnd(40)}${cells.map((cell) => cell.padStart(14)).join('')}`);
   console.log();
   row('a first visit', Object.values(columns));
   for (const { what, path, goals } of visited) {

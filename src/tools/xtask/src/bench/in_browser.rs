@@ -13,7 +13,7 @@ pub(super) fn run(project: &Project, script_name: &str) -> Result<MissedGoals> {
     release::build(project, &release::Options::default())?;
     browser::ensure_node_modules(project)?;
 
-    println!("Measuring in Chromium (a minute or two)");
+    println!("Measuring in Chromium (up to a quarter of an hour)");
     let mut node = project.command("node");
     node.arg(format!("bench/{script_name}.mjs"))
         .current_dir(project.path("tests/browser"))
