@@ -1,5 +1,5 @@
 // Brings labs to life, each when it nears the viewport. The app is fetched once for all; each plate says in `data-code`
-// which part of it runs its protocol.
+// which chunk runs its protocol, and in `data-scene-chunk` which draws it.
 document.documentElement.dataset.boot = '';   // page.js says what is wrong if this never runs
 
 const address = name => new URL(document.querySelector(`meta[name="${name}"]`).content, document.baseURI).href;
@@ -66,18 +66,23 @@ export const loadChunks = async names => {
   for (const name of names.split(' ')) glue.on_chunk_loaded(name);
   return glue;
 };
-// The chunk `controls` is fetched once the first lab is mounted, or as a scene opens, with the rest of what the page's labs need.
+/** The chunks that a lab needs to move. */
+const chunksOf = plate => [plate.dataset.code, plate.querySelector('[data-scene-chunk]').dataset.sceneChunk];
+/** Fetches them ahead of time. If that fails, it is tried again, and told, when the lab is mounted. */
+const prefetch = plate => chunksOf(plate).forEach(name => instantiate(name).catch(() => {}));
+
+// The chunk `controls` is fetched once the first lab is mounted, and then what the page's other labs need.
 let controls;
 const complete = () => controls ??= load().then(async glue => {
   try {
     const names = [...new Set([...document.querySelectorAll('[data-lab]')].map(plate => `${plate.dataset.code}_queries`))];
     if (document.querySelector('[data-part="strip"], [data-part="work"]')) names.push('drawings');
-    names.push(...new Set([...document.querySelectorAll('[data-scene-chunk]')].map(stage => stage.dataset.sceneChunk)));
     await Promise.all([...names, 'controls'].map(instantiate));
     await loadChunks(names.join(' '));
     const first = document.querySelector('[data-mounted][data-lab]');
     if (first) await inPieces(nth => glue.warm_up(first, nth)).catch(gaveUp);
     glue.on_chunk_loaded('controls');
+    if (!navigator.connection?.saveData) document.querySelectorAll('[data-lab]').forEach(prefetch);
   } catch (error) {
     console.error(error);
     controls = undefined;   // the next request tries again
@@ -130,9 +135,8 @@ const mount = async (plate, lands = false) => {
   try {
     const opener = plate.hasAttribute('data-opener');
     // The playground decides which lab it holds, and mounts that itself.
-    if (opener) await (await Promise.all([loadChunks(`playground ${plate.dataset.code}`), complete()]))[0].open_playground(loadChunks);
-    const glue = await loadChunks(plate.dataset.code);
-    if (plate.querySelector('.has-scene')) complete();   // its picture can't move without the rest
+    if (opener) await (await Promise.all([loadChunks(['playground', ...chunksOf(plate)].join(' ')), complete()]))[0].open_playground(loadChunks);
+    const glue = await loadChunks(chunksOf(plate).join(' '));
     await inPieces(() => !plate.matches('[data-mounted]') && glue.open_lab(plate));
     const plays = asked.has(plate) && forget(plate);
     if (!opener) {
@@ -221,8 +225,7 @@ let landing;   // the plate that a link has led to
 due.then(() => {
   for (const plate of document.querySelectorAll('[data-lab]:not([data-mounted]), [data-board]')) if (plate !== landing) near.observe(plate);
   const first = document.querySelector('main [data-lab]');
-  // If that fails, it is tried again, and told, when the lab is mounted.
-  if (first && isSoon(first) && !navigator.connection?.saveData) instantiate(first.dataset.code).catch(() => {});
+  if (first && isSoon(first) && !navigator.connection?.saveData) prefetch(first);
 });
 
 /** A link to a run or to a moment names its plate, which is brought to life first, and into view. */
@@ -232,6 +235,7 @@ const land = async () => {
   if (!plate) return;
   near.unobserve(landing = plate);
   plate.scrollIntoView({ behavior: 'instant' });
+  prefetch(plate);
   await complete().catch(() => {});   // if it can't be had, so is told when the lab is mounted
   await mounting.get(plate);   // or that would end last, and start the lesson's own run
   const revive = plate.querySelector('[data-do="revive"]');

@@ -64,6 +64,22 @@ pub trait SeekableRun: Any {
         None
     }
 
+    /// The figures and the summary at the cursor; empty if its protocol has none.
+    fn summary(&self) -> Summary {
+        Summary::default()
+    }
+
+    /// Returns the run at the cursor as a scene of this kind, if it can be drawn as one.
+    fn scene(&self, _kind: SceneKind) -> Option<SceneView> {
+        None
+    }
+
+    /// Like [`RunQueries::business_impact`], but only if the protocol's
+    /// [scenes show it](crate::system::Descriptor::has_business_impact_in_scenes).
+    fn business_impact_in_scenes(&self, _of: &ImpactQuery) -> Option<BusinessImpact> {
+        None
+    }
+
     /// Returns the writes acknowledged up to the cursor that are in neither a server's log nor its snapshot.
     fn missing_acked_writes(&self, node: ProcessId) -> Vec<OpId>;
 
@@ -153,12 +169,6 @@ pub trait RunQueries {
 
     /// Returns the requested tallies, stock and ledger at the cursor.
     fn business_impact(&self, of: &ImpactQuery) -> BusinessImpact;
-
-    /// The figures and the summary at the cursor; empty if its protocol has none.
-    fn summary(&self) -> Summary;
-
-    /// Returns the run at the cursor as a scene of this kind, if it can be drawn as one.
-    fn scene(&self, kind: SceneKind) -> Option<SceneView>;
 
     /// Returns the run up to its frontier as a sequence diagram, if its nodes run scripts.
     fn sequence(&self) -> Option<crate::view::sequence::Sequence>;

@@ -14,10 +14,8 @@ use crate::scenario::{LinkPredicate, Scenario, ValidationError};
 use crate::screening::{Screening, ScreeningQuery};
 use crate::settings::LiveSetting;
 use crate::validation;
-use crate::view::scene::{SceneKind, SceneView};
 use crate::view::{
-    BusinessImpact, CauseStep, Diagram, EventView, Hop, ImpactQuery, LogCell, LogEntryEvents, ServerRequests, Summary,
-    View,
+    BusinessImpact, CauseStep, Diagram, EventView, Hop, ImpactQuery, LogCell, LogEntryEvents, ServerRequests, View,
 };
 
 const LOADED: &str = "the page loads a protocol's code before it uses it";
@@ -139,15 +137,9 @@ impl<C: AnyConfig> Run<C> {
         self.queries().map_or_else(|| self.brief_view(), RunQueries::view)
     }
 
-    /// Returns the figures and the summary at the cursor, or none until the protocol's queries are loaded.
-    pub fn summary(&self) -> Summary {
-        self.queries().map_or_else(Summary::default, RunQueries::summary)
-    }
-
-    /// Returns the scene at the cursor; `None` if the run has none of this kind, or until the protocol's queries are
-    /// loaded.
-    pub fn scene(&self, kind: SceneKind) -> Option<SceneView> {
-        self.queries()?.scene(kind)
+    /// See [`RunQueries::business_impact`]. A scene can ask before the protocol's queries are loaded.
+    pub fn business_impact(&self, of: &ImpactQuery) -> BusinessImpact {
+        self.business_impact_in_scenes(of).unwrap_or_else(|| self.queries().expect(LOADED).business_impact(of))
     }
 
     /// Returns the headline at the cursor; `None` before anything has happened.
@@ -183,7 +175,6 @@ impl<C: AnyConfig> Run<C> {
         fn charts(&self) -> Vec<Chart>;
         fn supports(&self, op: &Op) -> bool;
         fn server_requests(&self) -> Vec<ServerRequests>;
-        fn business_impact(&self, of: &ImpactQuery) -> BusinessImpact;
         #[cfg(not(split))] fn liveness_goals(&self) -> Vec<crate::view::LivenessGoal>;
         fn live_setting(&self, asked: ProcessId, key: &str) -> Option<String>;
     }

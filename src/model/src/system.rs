@@ -88,6 +88,8 @@ pub struct Descriptor {
     pub is_plain_store: bool,
     /// Whether scripted crashes and restarts are so frequent that the timeline doesn't mark each one.
     pub has_frequent_crashes: bool,
+    /// Whether its scenes show tallies or a ledger. The code that counts them is then fetched with the simulation.
+    pub has_business_impact_in_scenes: bool,
 }
 
 /// The data that a protocol's servers keep copies of.
@@ -121,6 +123,7 @@ impl Descriptor {
         elects_by_vote: false,
         is_plain_store: true,
         has_frequent_crashes: false,
+        has_business_impact_in_scenes: false,
     };
 }
 

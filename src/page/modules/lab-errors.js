@@ -26,10 +26,23 @@ const cure = error => {
   if (error instanceof WebAssembly.CompileError) return 'It needs a newer WebAssembly than this browser has: update the browser, or take another.';
   return CURE;
 };
+const retryButton = (plate, note) => {
+  const button = Object.assign(document.createElement('button'), { type: 'button', className: 'btn', textContent: 'Try again' });
+  button.addEventListener('click', () => {
+    note.remove();
+    delete plate.dataset.failed;
+    plate.tabIndex = -1;
+    plate.focus({ preventScroll: true });
+    plate.dispatchEvent(new Event('mount', { bubbles: true }));
+  });
+  return button;
+};
 document.addEventListener('excuse', ({ target, detail: error }) => {
   const why = error ?? 'it ran into a bug. Reload the page to start it again.';
   const text = typeof why === 'string'
     ? `This lab could not be started: ${why}`
     : `This lab could not be started. What you see is its first moment, and the account in words is complete. ${cure(why)}`;
-  target.prepend(plateNote(text, 'alert'));
+  const note = plateNote(text, 'alert');
+  if (text.endsWith(CURE)) note.append(' ', retryButton(target, note));
+  target.prepend(note);
 });

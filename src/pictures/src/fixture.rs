@@ -13,7 +13,6 @@ use registry::{Run, Scenario};
 use sim::{Action, ProcessId, Time};
 
 use crate::facts::LabFacts;
-use crate::people::with_client_names;
 use crate::snapshot::{Selection, Snapshot, SnapshotRequest};
 use crate::timeline::line::draw_actions_layer;
 use crate::type_map::TypeMap;
@@ -73,7 +72,6 @@ impl TestLab {
             selection: self.selection.get(),
             picked_sides: None,
             viewport: self.viewport.get(),
-            with_client_names: Some(with_client_names),
             memory: &self.memory,
         }
     }

@@ -47,18 +47,13 @@ pub(crate) static OVERLAY: Overlay =
 pub type Illustrate = fn(&LabFacts<'_>, Viewport) -> Option<Illustration>;
 
 thread_local! {
-    /// Set once the illustration code has loaded. Until then a live lab keeps its poster.
+    /// Set once a scene's chunk has loaded.
     pub static ILLUSTRATE: Cell<Option<Illustrate>> = const { Cell::new(None) };
 }
 
 /// Returns a lab's illustration, if it has one and the code has loaded.
 pub fn of(facts: &LabFacts<'_>, frame: Viewport) -> Option<Illustration> {
     ILLUSTRATE.get().filter(|_| facts.lesson_text.stake.has_scene())?(facts, frame)
-}
-
-/// Whether a lab has an illustration whose code hasn't loaded yet.
-pub fn is_loading(facts: &LabFacts<'_>) -> bool {
-    facts.lesson_text.stake.has_scene() && ILLUSTRATE.get().is_none()
 }
 
 /// Wraps a mark of an illustration for its legend.

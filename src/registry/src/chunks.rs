@@ -1,8 +1,7 @@
 //! Loads the code of protocols on demand, so that no lab waits for a protocol that it doesn't run.
 //!
-//! With `--cfg split` (see `src/site-generator/split.md`), each protocol but the first has two split points: one that
-//! plays a run, and one with the rest, which is fetched once the lab is live. Raft is in the page's first module: on
-//! its own, its pages would wait for some 14 KB more. In any other build all protocols are always loaded.
+//! With `--cfg split` (see `src/site-generator/split.md`), each protocol has two split points: one that plays a run, and
+//! one with the rest, which is fetched once the lab is live. In any other build all protocols are always loaded.
 
 use core::any::Any;
 
@@ -26,8 +25,7 @@ struct Core {
 /// The contents of a protocol's second module.
 struct Queries {
     queries: &'static QueryChunk,
-    /// `None` for the first protocol: every page fetches its queries, but only *Details and settings* its details.
-    details: Option<&'static DetailsPanelChunk>,
+    details: &'static DetailsPanelChunk,
     old_share_links: Option<(u8, SettingsDecoder<ProtocolConfig>)>,
 }
 
@@ -50,11 +48,11 @@ macro_rules! core_of {
 }
 
 macro_rules! queries_of {
-    ($krate:ident::$Protocol:ident, $details:expr) => {
+    ($krate:ident::$Protocol:ident) => {
         &const {
             Queries {
                 queries: &$krate::QUERIES,
-                details: $details,
+                details: &$krate::DETAILS,
                 old_share_links: match $krate::$Protocol::OLD_SHARE_LINKS {
                     None => None,
                     Some((last_version, _)) => Some((last_version, |bytes| {
@@ -68,14 +66,7 @@ macro_rules! queries_of {
 }
 
 macro_rules! split_points {
-    (
-        $first:ident: $first_crate:ident::$First:ident, $first_queries:ident;
-        $($name:ident: $krate:ident::$Protocol:ident, $queries:ident;)*
-    ) => {
-        static FIRST_CORE: &Core = core_of!($first_crate::$First);
-        static FIRST_QUERIES: &Queries = queries_of!($first_crate::$First, None);
-        static FIRST_DETAILS: &DetailsPanelChunk = &$first_crate::DETAILS;
-
+    ($($name:ident: $krate:ident::$Protocol:ident, $queries:ident;)*) => {
         $(
             #[cfg_attr(split, wasm_split_helpers::wasm_split($name))]
             fn $name() -> &'static Core {
@@ -84,23 +75,12 @@ macro_rules! split_points {
 
             #[cfg_attr(split, wasm_split_helpers::wasm_split($queries))]
             fn $queries() -> &'static Queries {
-                queries_of!($krate::$Protocol, Some(&$krate::DETAILS))
+                queries_of!($krate::$Protocol)
             }
         )*
 
-        /// Goes through each protocol's module, so that the first has no code to copy the settings of all the others.
-        impl Clone for ProtocolConfig {
-            fn clone(&self) -> Self {
-                match self {
-                    Self::$First(config) => Self::$First(config.clone()),
-                    _ => (core(self.name()).expect("its module has decoded these settings").clone)(self),
-                }
-            }
-        }
-
         fn enter_core(name: &str) -> Option<&'static Core> {
             match name {
-                stringify!($first) => Some(FIRST_CORE),
                 $(stringify!($name) => poll_loaded($name()),)*
                 _ => None,
             }
@@ -115,6 +95,13 @@ macro_rules! split_points {
     };
 }
 crate::protocols!(split_points);
+
+/// Goes through each protocol's module, so that the first has no code to copy the settings of them all.
+impl Clone for ProtocolConfig {
+    fn clone(&self) -> Self {
+        (core(self.name()).expect("its module has decoded these settings").clone)(self)
+    }
+}
 
 impl AnyConfig for ProtocolConfig {
     fn protocol_name(&self) -> &'static str {
@@ -138,7 +125,7 @@ impl AnyConfig for ProtocolConfig {
     }
 
     fn details_panel_chunk(&self) -> Option<&'static DetailsPanelChunk> {
-        Some(queries(self.name())?.details.unwrap_or(FIRST_DETAILS))
+        Some(queries(self.name())?.details)
     }
 }
 
@@ -181,9 +168,6 @@ fn core(name: &str) -> Option<&'static Core> {
 }
 
 fn queries(name: &str) -> Option<&'static Queries> {
-    if name == NAMES[0] {
-        return Some(FIRST_QUERIES);
-    }
     #[cfg(split)]
     return QUERIES.with(|loaded| find(loaded, name));
     #[cfg(not(split))]
@@ -211,13 +195,6 @@ pub fn on_query_wasm_loaded(name: &str) {
     }
     #[cfg(not(split))]
     debug_assert!(NAMES.contains(&name), "there is no protocol {name}");
-}
-
-/// Installs the sentences that every page needs: those of the first protocol, and of refused actions. The caller's WASM
-/// module then contains them.
-pub fn install_event_text() {
-    (FIRST_QUERIES.queries.install_event_text)();
-    model::words::lazy::install_refusal_text();
 }
 
 /// Returns the value of a split point whose module is loaded. The first poll confirms the module, and the second gets

@@ -5,7 +5,8 @@
 
 use js_sys::{Function, Promise};
 use leptos::prelude::Set;
-use pictures::illustration::{ILLUSTRATE, Illustrate};
+use pictures::illustration::ILLUSTRATE;
+use pictures::scenes::chunks::{MEMBERS_CHUNK, NETWORK_CHUNK, SceneSet};
 use pictures::{key, scenes, stage};
 use registry::chunks::poll_loaded;
 use strum::VariantArray;
@@ -44,8 +45,8 @@ split_points! {
     controls: &'static ControlsChunk = controls::install_chunk();
     drawings: &'static [Part] =
         &[("strip", drawings::render_strip_below_picture), ("curves", curves::render_small_charts), ("work", |state| stage::draw_request_queues(&state.facts()))];
-    scenes: &'static SceneEntries = install_scenes(&scenes::systems::SCENES);
-    request_scenes: &'static SceneEntries = install_scenes(&scenes::requests::SCENES);
+    scene_network: () = stage::install_network();
+    scene_members: () = install_scenes(scenes::chunks::scene_members());
     details: &'static DetailsChunk = &details::CHUNK;
     menus: OpenMenu = menus::open;
     history: fn(&HtmlElement) -> Result<(), JsValue> = history_editor::mount;
@@ -60,18 +61,35 @@ split_points! {
     raft_worker: fn(&str, &Function) = worker::attack_raft;
 }
 
-/// The function that draws a scene, and the parts around it.
-type SceneEntries = (Illustrate, &'static [Part]);
+/// Declares a split point for each of the other scenes' chunks, and the function that registers one by its name.
+macro_rules! scene_split_points {
+    ($($chunk:ident: $($Variant:ident)|+;)*) => {
+        $(
+            #[cfg_attr(split, wasm_split_helpers::wasm_split($chunk))]
+            fn $chunk() {
+                install_scenes(scenes::chunks::$chunk());
+            }
+        )*
 
-fn install_scenes(set: &'static scenes::SceneSet) -> &'static SceneEntries {
+        fn register_scene(chunk: &str) -> Option<()> {
+            match chunk {
+                NETWORK_CHUNK => poll_loaded(split::scene_network()),
+                MEMBERS_CHUNK => poll_loaded(split::scene_members()),
+                $(stringify!($chunk) => poll_loaded($chunk()),)*
+                _ => None,
+            }
+        }
+    };
+}
+pictures::scene_chunks!(scene_split_points);
+
+fn install_scenes(set: SceneSet) {
     scenes::add_scenes(set);
-    &(
-        scenes::draw_scene,
-        &[
-            ("scene-key", |state| key::render_scene_legend(&state.facts())),
-            ("figures", |state| scenes::render_scene_statistics(&state.facts())),
-        ],
-    )
+    ILLUSTRATE.set(Some(scenes::draw_scene));
+    chunks::SCENE_PARTS.set(&[
+        ("scene-key", |state| key::render_scene_legend(&state.facts())),
+        ("figures", |state| scenes::render_scene_statistics(&state.facts())),
+    ]);
 }
 
 const NOT_LOADED_MESSAGE: &str = "A part of the page is missing.";
@@ -90,15 +108,8 @@ pub fn on_chunk_loaded(name: &str) {
         "details" => chunks::DETAILS.set(poll_loaded(split::details())),
         "menus" => chunks::MENUS.set(poll_loaded(split::menus())),
         "drawings" => chunks::DRAWING_PARTS.set(poll_loaded(split::drawings()).unwrap_or_default()),
-        "scenes" | "request_scenes" if chunks::is_loaded(name) => {}
-        "scenes" | "request_scenes" => {
-            let entries =
-                if name == "scenes" { poll_loaded(split::scenes()) } else { poll_loaded(split::request_scenes()) };
-            if let Some((illustrate, parts)) = entries {
-                ILLUSTRATE.set(Some(*illustrate));
-                chunks::SCENE_PARTS.set(parts);
-            }
-        }
+        scene if scene.starts_with("scene_") && chunks::is_loaded(scene) => return,
+        scene if scene.starts_with("scene_") => _ = register_scene(scene),
         "history" | "playground" | "files" | "presenter" | "remote" | "repair" | "raft_stage" => return,
         tab if tab.starts_with("tab_") && chunks::is_loaded(tab) => return,
         tab if tab.starts_with("tab_") => {}

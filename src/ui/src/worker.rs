@@ -10,7 +10,7 @@ const BATCH_MS: f64 = 40.0;
 type Job = fn(&str, &mut dyn FnMut(Report)) -> Result<(), String>;
 
 pub(crate) fn attack_lab(job: &str, post: &Function) {
-    registry::chunks::install_event_text();
+    model::words::lazy::install_refusal_text();
     run_and_post_reports(attacks::run_job, job, post);
 }
 

@@ -55,7 +55,7 @@ export function visitEachLesson(screen, { options, windows, leastLabelPx, checkM
 
     async function legibleAfterFaults() {
       const [labs, found] = [await page.evaluate(scenes), []];
-      const withSceneCode = page.locator('figure.plate:has([data-scene-chunk]):not(:has(.trial))');
+      const withSceneCode = page.locator('figure.plate[data-lab]:not(:has([data-scene-chunk="scene_network"], .trial))');
       assert.equal(labs.length, await withSceneCode.count(), "every lab that fetches a scene's code is drawn as a scene");
       hasSeenScene ||= labs.length > 0;
       for (const [nth, lab] of labs.entries()) {

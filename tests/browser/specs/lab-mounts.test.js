@@ -27,8 +27,8 @@ describe('a lab', () => {
     await page.goto(site.at(pages.lesson));
     await wasm;
     await page.waitForLoadState('networkidle');
-    const first = await page.locator('meta[name="app-js"], meta[name="app-wasm"]').evaluateAll((all) => all.map(({ content }) => new URL(content, document.baseURI).href));
-    assert.deepEqual(await fetched(page, record), first.sort(), 'what makes it live, and no more');
+    const first = await named(page, ':not([name="app-js"], [name="app-wasm"], [name="app-raft"], [name="app-scene_network"])');
+    assert.deepEqual(await fetched(page, record), first, 'what makes it live, and no more');
     assert.equal(await page.locator('[data-mounted]').count(), 0);
     await mount(page, labs[0]);
     assert.deepEqual(await fetched(page, record), await named(page, components), 'nothing a second time');

@@ -22,7 +22,7 @@ visitEachLesson('a laptop', {
     await t.test('axe finds nothing', async () => assert.deepEqual(await findings(page), []));
     await restoreSticky(page);
     await t.test('each lab that is asked about shows its answer within twenty seconds', () => answersComeSoon(prerendered));
-    await t.test('the code that mounts a lab stays within 325 KB', releaseOnly, (sizes) => codeIsSmall(sizes, html, page.url()));
+    await t.test('all the code that a lab needs to move stays within 325 KB', releaseOnly, (sizes) => codeIsSmall(sizes, html, page.url()));
     await t.test('every lab comes to life, plays, stops, and unfolds over the text', () => labsPlay(page));
     await t.test('clients are drawn on their side of a cut', () => clientsKeepSides(page, prerendered));
   },
@@ -47,13 +47,15 @@ async function answersComeSoon(prerendered) {
   assert.deepEqual(waits.filter(([, seconds]) => !(seconds > 0 && seconds <= 20)), []);
 }
 
-/** Weighs the first module of the WASM, its glue, the script that mounts, and the chunk that a lab asks for. */
+/** Weighs the first module of the WASM, its glue, the script that mounts, and each lab's protocol and scene. */
 async function codeIsSmall(t, html, url) {
   const metas = (name) => new RegExp(`<meta name="app-${name}" content="([^"]*)"`).exec(html)?.[1].split(' ') ?? [];
   const boot = /src="([^"]*\/boot-[^"]+)"/.exec(html)[1];
-  for (const code of new Set([...html.matchAll(/<figure[^>]* data-code="([a-z]+)"/g)].map(([, name]) => name))) {
+  const labs = [...html.matchAll(/<figure[^>]* data-code="([a-z]+)".*? data-scene-chunk="(\w+)"/gs)];
+  for (const [code, scene] of new Map(labs.map(([, ...chunks]) => [String(chunks), chunks])).values()) {
     seen.protocols.add(code);
-    const files = [boot, ...metas('js'), ...metas('wasm'), ...metas(code)];
+    assert.ok(metas(code).length > 0 && metas(scene).length > 0, `the page names the files of ${code} and ${scene}`);
+    const files = [...new Set([boot, ...metas('js'), ...metas('wasm'), ...metas(code), ...metas(scene)])];
     within(t, 325 * KB, await Promise.all(files.map((name) => transfer(new URL(name, url).href))));
   }
 }
@@ -103,7 +105,8 @@ function clientsInCut(root) {
     const [, x, y] = /translate\((\S+) (\S+)\)/.exec(thing.getAttribute('transform')).map(Number);
     return Math.sign((x2 - x1) * (y - y1) - (y2 - y1) * (x - x1));
   };
-  const find = (kind, name) => root.querySelector(`.stage-svg [data-${kind}="${name}"]`);
+  // The text view calls a client by its person's name, if it has one.
+  const find = (kind, name) => root.querySelector(`.stage-svg [data-${kind}]:is([data-${kind}="${name}"], [aria-label^="${name}, a client"])`);
   return sides.flatMap((names) => {
     const home = hand(names.map((name) => find('node', name)).find(Boolean));
     return names.map((name) => [name, find('client', name)]).filter(([, client]) => client).map(([name, client]) => [name, hand(client) === home]);

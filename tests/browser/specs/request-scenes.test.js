@@ -1,10 +1,10 @@
-// Traces, queues and curves answer a pointer, and load without the other scenes.
+// Traces, queues and curves answer a pointer.
 
 import assert from 'node:assert/strict';
 import { after, before, test } from 'node:test';
 import { launch, until, visit } from '../lib/browser.js';
-import { bringToLife, mount } from '../lib/plate.js';
-import { releaseOnly, serve } from '../lib/site.js';
+import { mount } from '../lib/plate.js';
+import { serve } from '../lib/site.js';
 
 const lessons = [
   'what-breaks/the-computer-you-didnt-know-existed/',
@@ -57,21 +57,3 @@ for (const lesson of lessons) {
     }
   });
 }
-
-test('Play waits for the first picture, which needs no other scenes', releaseOnly, async (t) => {
-  const { page, record } = await open(t, 'about:blank');
-  let release;
-  const held = new Promise((done) => {
-    release = done;
-  });
-  await page.route('**/part-request_scenes-*', (route) => held.then(() => route.continue()));
-  await page.goto(site.at(lessons[0]));
-  const plate = await bringToLife(page, 'one-server');
-  const { us } = await plate.state();
-  await plate.press('play');
-  await until('the notice', () => plate.root.textContent(), (text) => text.includes('on its way'));
-  assert.equal((await plate.state()).us, us);
-  release();
-  await plate.until('playback', (state) => state.us > us);
-  assert.deepEqual(record.requests.filter((url) => url.includes('/part-scenes-')), []);
-});

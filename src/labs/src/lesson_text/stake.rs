@@ -38,12 +38,6 @@ impl Stake {
         self.scene().is_some() || self.picture == Some(Drawing::Members)
     }
 
-    /// Returns the WASM chunk that draws the stage's scene, if there is a scene.
-    pub fn scene_chunk(&self) -> Option<&'static str> {
-        let follows_requests = self.scene().is_some_and(SceneKind::follows_requests);
-        self.has_scene().then_some(if follows_requests { "request_scenes" } else { "scenes" })
-    }
-
     /// Returns the kind of scene that the stage needs from the protocol, if any.
     pub fn scene(&self) -> Option<SceneKind> {
         self.picture?.scene()

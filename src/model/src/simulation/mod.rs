@@ -21,11 +21,16 @@ use crate::background_faults::without;
 use crate::headline::{Headlines, Narrate, NarrationContext};
 use crate::op::{Op, OpRecord, Outcome};
 use crate::playback::{Refusal, SeekableRun};
-use crate::protocol_view::{BackgroundFaults as _, ProtocolView, ReplicatedLog as _, ServerState, kind};
+use crate::protocol_view::{
+    BackgroundFaults as _, FiguresAndScenes as _, ProtocolView, ReplicatedLog as _, ServerState, kind,
+};
 use crate::record::Record;
 use crate::scenario::Scenario;
 use crate::system::ReplicatedData;
-use crate::view::{BranchView, EventView, REPLICAS_MAX, ReplicationView, RunOverview, View};
+use crate::view::scene::{SceneKind, SceneView};
+use crate::view::{
+    BranchView, BusinessImpact, EventView, ImpactQuery, REPLICAS_MAX, ReplicationView, RunOverview, Summary, View,
+};
 use crate::words::{self, Names};
 
 pub use causes::CAUSE_CHAIN_MAX;
@@ -241,6 +246,18 @@ impl<P: Narrate> SeekableRun for Simulation<P> {
 
     fn replicated_values(&self, key: Option<&str>) -> Option<crate::view::ValuesView> {
         matches!(P::DESCRIPTOR.replicated_data, ReplicatedData::Values).then(|| self.values_of(key))
+    }
+
+    fn summary(&self) -> Summary {
+        self.timeline.protocol().figures().summary(&self.names, self.timeline.world())
+    }
+
+    fn scene(&self, kind: SceneKind) -> Option<SceneView> {
+        self.timeline.protocol().figures().scene(kind, &self.names, &self.timeline)
+    }
+
+    fn business_impact_in_scenes(&self, of: &ImpactQuery) -> Option<BusinessImpact> {
+        if P::DESCRIPTOR.has_business_impact_in_scenes { Some(self.compute_stakes(of)) } else { None }
     }
 
     fn missing_acked_writes(&self, node: ProcessId) -> Vec<OpId> {

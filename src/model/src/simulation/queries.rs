@@ -10,10 +10,9 @@ use crate::past::PastEvents;
 use crate::playback::{BranchAndCausalityTools, BranchDivergence, Refusal, RunQueries, SeekableRun};
 use crate::protocol_view::{AggregatedTraffic as _, FiguresAndScenes as _, LiveSettings as _, ReplicatedLog as _};
 use crate::record::Record;
-use crate::view::scene::{SceneKind, SceneView};
 use crate::view::{
     BusinessImpact, CauseStep, Diagram, EventView, Hop, ImpactQuery, LOG_CELLS_PER_QUERY_MAX, LogCell, LogEntryEvents,
-    ServerRequests, Summary, View,
+    ServerRequests, View,
 };
 use crate::words;
 
@@ -201,14 +200,6 @@ impl<P: Narrate> RunQueries for Simulation<P> {
 
     fn business_impact(&self, of: &ImpactQuery) -> BusinessImpact {
         self.compute_stakes(of)
-    }
-
-    fn summary(&self) -> Summary {
-        self.timeline.protocol().figures().summary(&self.names, self.timeline.world())
-    }
-
-    fn scene(&self, kind: SceneKind) -> Option<SceneView> {
-        self.timeline.protocol().figures().scene(kind, &self.names, &self.timeline)
     }
 
     fn handler_step(&self, message: sim::MsgId) -> Option<crate::view::sequence::Step> {

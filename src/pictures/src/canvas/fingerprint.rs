@@ -6,11 +6,18 @@ use crate::canvas::Point;
 
 /// Combines hashes into one fingerprint. Collisions are rare enough to ignore.
 pub(crate) fn fingerprint(parts: &[u64]) -> u64 {
-    parts.iter().fold(0x51_7c_c1_b7, |all, part| (all ^ part).wrapping_mul(0x9e37_79b9_7f4a_7c15).rotate_left(29))
+    parts.iter().fold(0x51_7c_c1_b7, |all, part| mix(all, *part))
+}
+
+const fn mix(all: u64, part: u64) -> u64 {
+    (all ^ part).wrapping_mul(0x9e37_79b9_7f4a_7c15).rotate_left(29)
 }
 
 pub fn hash_text(text: &str) -> u64 {
-    text.bytes().fold(text.len() as u64, |all, byte| fingerprint(&[all, byte.into()]))
+    // Eight bytes at a time, because a scene's whole markup is hashed in every frame.
+    let (words, rest) = text.as_bytes().as_chunks();
+    let all = words.iter().fold(text.len() as u64, |all, word| mix(all, u64::from_le_bytes(*word)));
+    rest.iter().fold(all, |all, byte| mix(all, (*byte).into()))
 }
 
 pub(crate) fn hash_point(at: Point) -> u64 {

@@ -8,7 +8,7 @@ use core::ops::Range;
 use std::sync::Arc;
 
 use check::Predicate;
-use labs::{Challenge, Control, Lab, LessonText, People, Size};
+use labs::{Challenge, Control, Lab, LessonText, Size};
 use model::View;
 use model::view::scene::SceneKind;
 use model::view::{BusinessImpact, ImpactQuery, ValuesView};
@@ -16,6 +16,7 @@ use registry::{Run, Scenario};
 use sim::{Action, ProcessId, Time};
 
 pub(crate) use self::lesson_run::UnsyncedState;
+use crate::people::with_client_names;
 use crate::snapshot::{Selection, Snapshot};
 use crate::type_map::TypeMap;
 use crate::viewport::Viewport;
@@ -59,14 +60,9 @@ pub struct LabFacts<'a> {
     /// The room for the stage.
     pub viewport: Viewport,
 
-    /// [`crate::people::with_client_names`], once its chunk has loaded.
-    pub with_client_names: Option<WithClientNames>,
     /// What pictures keep from one frame to the next: their labels' places, caches, and the results of earlier runs.
     pub memory: &'a TypeMap,
 }
-
-/// Rewrites a sentence in the lesson's terms, given the process names.
-pub type WithClientNames = fn(&str, &[String], &People) -> String;
 
 /// A value that its owner can change, and a picture can only read.
 pub struct ReadOnly<'a, T>(&'a RefCell<T>);
@@ -121,8 +117,7 @@ impl<'a> LabFacts<'a> {
 
     /// Rewrites a generated sentence with the lesson's names for its people.
     pub(crate) fn in_lesson_terms(&self, text: &str, names: &[String]) -> String {
-        self.with_client_names
-            .map_or_else(|| text.to_owned(), |rewrite| rewrite(text, names, &self.lesson_text.stake.people))
+        with_client_names(text, names, &self.lesson_text.stake.people)
     }
 
     /// Returns each server's values, if the protocol replicates values.

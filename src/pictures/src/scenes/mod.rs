@@ -1,11 +1,12 @@
-//! The scenes. The page fetches them with the labs that use them, in two chunks: [`requests`] and [`systems`].
+//! The scenes. The page fetches each with the labs that use it.
 //!
-//! Each implements `Scene` for its view, and has one entry in its chunk's table. It places the processes and routes
+//! Each implements `Scene` for its view, and has one entry in [`chunks`]. It places the processes and routes
 //! their links, so that the stage can make them pressable ([`crate::illustration`]).
 
 mod attempts;
 mod bars;
 mod chain;
+pub mod chunks;
 mod commit;
 mod curve;
 mod deployment;
@@ -22,14 +23,12 @@ mod pool;
 mod program;
 mod queue;
 pub(crate) mod replicas;
-pub mod requests;
 pub mod ring;
 mod scene;
 mod scene_canvas;
 mod services;
 mod sites;
 pub mod strips;
-pub mod systems;
 #[cfg(test)]
 mod tests;
 mod topic;
@@ -40,10 +39,12 @@ mod watchers;
 
 use core::cell::RefCell;
 
+use labs::Drawing;
 use maud::Markup;
 use model::view::scene::SceneKind;
 use sim::{ProcessId, Time};
 
+use self::chunks::{MEMBERS_CHUNK, SceneSet, chunk_of_view};
 use self::scene::Scene;
 use self::scene_canvas::SceneCanvas;
 pub use self::trace::step_row::draw_step_row;
@@ -52,19 +53,16 @@ use crate::figures::render_run_statistics;
 use crate::illustration::Illustration;
 use crate::viewport::Viewport;
 
-/// The table of one chunk's scenes. It returns `None` for a lab whose scene is in another.
-pub struct SceneSet(fn(&LabFacts<'_>) -> Option<Box<dyn Scene>>);
-
 thread_local! {
     /// The sets that the page has loaded.
     #[cfg(target_arch = "wasm32")]
-    static LOADED_SETS: RefCell<Vec<&'static SceneSet>> = const { RefCell::new(Vec::new()) };
+    static LOADED_SETS: RefCell<Vec<SceneSet>> = const { RefCell::new(Vec::new()) };
     #[cfg(not(target_arch = "wasm32"))]
-    static LOADED_SETS: RefCell<Vec<&'static SceneSet>> = RefCell::new(vec![&requests::SCENES, &systems::SCENES]);
+    static LOADED_SETS: RefCell<Vec<SceneSet>> = RefCell::new(chunks::all_sets());
 }
 
 /// Makes a chunk's scenes available to [`draw_scene`].
-pub fn add_scenes(set: &'static SceneSet) {
+pub fn add_scenes(set: SceneSet) {
     LOADED_SETS.with_borrow_mut(|sets| sets.push(set));
 }
 
@@ -92,7 +90,12 @@ fn illustrate(facts: &LabFacts<'_>, frame: Viewport) -> Option<Illustration> {
 
 /// Returns a lab's scene at its cursor, unless its settings allow none.
 fn find_scene(facts: &LabFacts<'_>) -> Option<Box<dyn Scene>> {
-    LOADED_SETS.with_borrow(|sets| sets.iter().find_map(|set| set.0(facts)))
+    let stake = &facts.lesson_text.stake;
+    let view =
+        if stake.picture == Some(Drawing::Members) { None } else { Some(facts.run().scene(stake.scene_anywhere()?)?) };
+    let chunk = view.as_ref().map_or(MEMBERS_CHUNK, chunk_of_view);
+    let set = LOADED_SETS.with_borrow(|sets| sets.iter().find(|set| set.chunk == chunk).copied())?;
+    (set.scene_of)(view)
 }
 
 /// Draws the figures under a scene. Where the scene has them itself, they are only for screen readers.

@@ -26,3 +26,17 @@ pub(super) trait Scene {
         Vec::new()
     }
 }
+
+impl<T: Scene> Scene for Box<T> {
+    fn draw(&self, canvas: &mut SceneCanvas<'_>) {
+        T::draw(self, canvas);
+    }
+
+    fn describe(&self, facts: &LabFacts<'_>) -> Markup {
+        T::describe(self, facts)
+    }
+
+    fn unused_servers(&self, facts: &LabFacts<'_>) -> Vec<ProcessId> {
+        T::unused_servers(self, facts)
+    }
+}

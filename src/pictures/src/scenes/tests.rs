@@ -1,5 +1,6 @@
 //! The scenes of the course's own labs: what they say at their points, and that no fault or size breaks them.
 
+mod chunks;
 mod clocks;
 mod curve;
 mod dependencies;

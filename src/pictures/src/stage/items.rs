@@ -4,7 +4,7 @@ use std::rc::Rc;
 
 use maud::Markup;
 
-use super::{LAYERS, Picture};
+use super::Picture;
 use crate::canvas::fingerprint::{fingerprint, hash_text};
 use crate::canvas::{AnchorMemory, Canvas, PlacedLabel};
 
@@ -17,7 +17,7 @@ pub struct Item {
     canvas: Canvas,
 }
 
-/// The items of each of [`LAYERS`], and the labels over them all.
+/// The items of each layer, and the labels over them all.
 #[derive(Default)]
 pub struct DrawnItems {
     pub layers: Vec<Vec<Rc<Item>>>,
@@ -29,7 +29,7 @@ impl DrawnItems {
     pub fn of(picture: &Picture, last: &Self, memory: &mut AnchorMemory) -> Self {
         let (viewport, mut has_changed) = (picture.layout.viewport, memory.is_empty());
         let mut layers = Vec::new();
-        for (depth, layer) in LAYERS.iter().enumerate() {
+        for (depth, layer) in picture.layers.iter().enumerate() {
             let old = last.layers.get(depth).map_or(&[][..], Vec::as_slice);
             let mut items = Vec::new();
             for (nth, (key, fingerprint)) in (layer.keyed_items)(picture).into_iter().enumerate() {

@@ -48,6 +48,7 @@ impl System for App {
         draws_messages_as: |shape| {
             matches!(shape, MessageShape::PeerRequest | MessageShape::PeerReply | MessageShape::Request)
         },
+        has_business_impact_in_scenes: true,
         ..Descriptor::DEFAULT
     };
 

@@ -58,8 +58,8 @@ pub(crate) fn history_exercise(exercise: &HistoryExercise, prediction_id: Option
 
 /// Returns the WASM chunks for a lab's protocol, scene and drawings.
 pub(crate) fn wasm_chunks(lab: &Lab, lesson_text: &LessonText) -> BTreeSet<&'static str> {
-    let mut chunks = BTreeSet::from([lab.scenario.protocol.name()]);
-    chunks.extend(lesson_text.stake.scene_chunk());
+    let scene = viz::chunk_of_stage(&lesson_text.stake, &lab.start());
+    let mut chunks = BTreeSet::from([lab.scenario.protocol.name(), scene]);
     if viz::has_drawings(lab, lesson_text) {
         chunks.insert("drawings");
     }

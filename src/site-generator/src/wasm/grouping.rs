@@ -48,19 +48,40 @@ const STANDALONE_COMPONENTS: [&str; 4] = ["history", "files", "presenter", "repa
 const WORKERS: [&str; 3] = ["attack_worker", "raft_worker", "repair_worker"];
 /// The protocols that run scripts, each with the worker that attacks it.
 const SCRIPTED: [(&str, &str); 2] = [("ownraft", "raft_worker"), ("scripts", "repair_worker")];
-/// These chunks are fetched together with `controls`, on pages that need them.
-const ILLUSTRATIONS: [&str; 3] = ["drawings", "scenes", "request_scenes"];
+/// The chunk with the ring and the rows, all of which `controls` needs too.
+const NETWORK: &str = "scene_network";
+/// A module that this many protocols or scenes need is in a file for all of them.
+const MOST: usize = 12;
 
 /// Returns the file in which `chunk` finds a module of `size` bytes that all these `users` need.
 fn choose_file(chunk: &str, users: &[&str], size: usize) -> String {
+    let count = |is_counted: fn(&str) -> bool| users.iter().filter(|user| is_counted(user)).count();
     if is_interpreter(users) {
         "interpreter".to_owned()
+    } else if count(is_protocol) >= MOST && !STANDALONE_COMPONENTS.contains(&chunk) {
+        "simulator".to_owned()
+    } else if users.iter().any(|user| is_scene(user)) {
+        choose_with_scenes(chunk, users, size)
     } else if users.iter().any(|user| WORKERS.contains(user)) {
         choose_with_workers(chunk, users, size)
     } else if users.iter().any(|user| is_tab(user)) {
         choose_with_tabs(chunk, users, size)
     } else {
         choose_with_components(chunk, users, size)
+    }
+}
+
+/// A lab waits for its scene, so a scene's files hold nothing else.
+fn choose_with_scenes(chunk: &str, users: &[&str], size: usize) -> String {
+    let (scenes, other_users): (Vec<&str>, Vec<&str>) = users.iter().partition(|user| is_scene(user));
+    let comes_with_controls =
+        matches!(chunk, "controls" | "drawings") || LAB_COMPONENTS.contains(&chunk) || is_tab(chunk);
+    if is_scene(chunk) {
+        if chunk != NETWORK && scenes.len() >= MOST { "scenes" } else { chunk }.to_owned()
+    } else if comes_with_controls && scenes.contains(&NETWORK) {
+        NETWORK.to_owned()
+    } else {
+        choose_file(chunk, &other_users, size)
     }
 }
 
@@ -119,13 +140,15 @@ fn choose_for_labs(chunk: &str, users: &[&str], is_large: bool) -> String {
     let is_used_by_controls = users.contains(&"controls");
     let mut users = users.to_vec();
     if is_used_by_controls {
-        users.retain(|user| !ILLUSTRATIONS.contains(user));
+        users.retain(|user| *user != "drawings");
     }
     let protocol = chunk.trim_end_matches("_queries");
+    let is_for_most_queries = users.iter().filter(|user| user.ends_with("_queries")).count() >= MOST;
     match users[..] {
         [only_user] => only_user.to_owned(),
         _ if users.iter().all(|user| user.trim_end_matches("_queries") == protocol) => protocol.to_owned(),
-        _ if is_large && !is_used_by_controls => users.join("-"),
+        _ if is_for_most_queries && is_fetched_after_mounting(chunk) => "later".to_owned(),
+        [one, other] if is_large && !is_used_by_controls => [one, other].join("-"),
         _ if users.contains(&"drawings") && users.iter().all(|user| is_fetched_after_mounting(user)) => {
             "later".to_owned()
         }
@@ -155,7 +178,16 @@ fn is_component(chunk: &str) -> bool {
 }
 
 fn is_fetched_after_mounting(chunk: &str) -> bool {
-    chunk == "controls" || ILLUSTRATIONS.contains(&chunk) || chunk.ends_with("_queries")
+    matches!(chunk, "controls" | "drawings") || chunk.ends_with("_queries")
+}
+
+fn is_scene(chunk: &str) -> bool {
+    chunk.starts_with("scene_")
+}
+
+/// Whether a chunk is the one that plays a protocol's runs.
+fn is_protocol(chunk: &str) -> bool {
+    registry::ProtocolConfig::NAMES.contains(&chunk)
 }
 
 #[cfg(test)]
@@ -178,6 +210,9 @@ mod tests {
         assert_eq!(files(&["details", "controls"], 100), ["controls", "controls"]);
         assert_eq!(files(&["load_queries", "controls"], 100), ["later", "later"]);
         assert_eq!(files(&["drawings", "load_queries"], 100), ["later", "later"]);
+        let queries: Vec<_> = registry::ProtocolConfig::NAMES.iter().map(|name| format!("{name}_queries")).collect();
+        let users: Vec<&str> = ["app"].into_iter().chain(queries.iter().map(String::as_str)).collect();
+        assert_eq!(files(&users, 2 * MAX_COPIED_BYTES)[..3], ["app", "later", "later"]);
     }
 
     #[test]
@@ -215,6 +250,23 @@ mod tests {
             assert_eq!(files(&["ownraft", "raft_worker", "scripts"], size), ["interpreter"; 3]);
         }
         assert_eq!(files(&["ownraft", "quorum", "scripts"], 100), ["ownraft", "quorum", "scripts"]);
+    }
+
+    #[test]
+    fn what_most_protocols_need_is_one_file_for_every_page_with_a_lab() {
+        let users =
+            [registry::ProtocolConfig::NAMES, &["controls", "scene_queue", "attack_worker", "history"]].concat();
+        let chosen = files(&users, 100);
+        assert_eq!(chosen.last().unwrap(), "history");
+        assert!(chosen[..users.len() - 1].iter().all(|file| file == "simulator"), "{chosen:?}");
+    }
+
+    #[test]
+    fn a_scene_waits_for_no_other_chunks_file() {
+        let large = 2 * MAX_COPIED_BYTES;
+        assert_eq!(files(&["scene_queue", "scene_pool"], large), ["scene_queue", "scene_pool"]);
+        assert_eq!(files(&["scene_queue", "controls", "history"], large), ["scene_queue", "common", "common"]);
+        assert_eq!(files(&["scene_queue", NETWORK, "controls"], large), ["scene_queue", NETWORK, NETWORK]);
     }
 
     #[test]

@@ -79,7 +79,7 @@ impl LabState {
 }
 
 /// Whether the run is the lesson's, with nothing changed.
-pub(crate) fn is_lesson_scenario(state: &LabState) -> bool {
+fn is_lesson_scenario(state: &LabState) -> bool {
     state.scenario.with(|scenario| *scenario == state.lab().scenario)
 }
 

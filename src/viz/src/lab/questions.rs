@@ -4,7 +4,6 @@
 use reactive_graph::prelude::*;
 use sim::{Span, Time};
 
-use super::hooks::is_lesson_scenario;
 use super::state::{LabState, Question};
 
 impl LabState {
@@ -29,7 +28,7 @@ impl LabState {
             let at = question.answer_time();
             if from < at && at <= to && question.is_open() && question.is_reached() {
                 pause = pause.or(Some(at));
-                question.mark_met(is_lesson_scenario(self));
+                question.mark_met(self.is_lesson_run.get());
             }
         }
         if let Some(at) = pause.filter(|_| self.playback.playing.get_untracked()) {

@@ -5,7 +5,6 @@
 
 use core::cell::{Cell, RefCell};
 
-use pictures::illustration;
 use pictures::snapshot::Selection;
 use pictures::stroke::Stroke;
 use reactive_graph::effect::ImmediateEffect;
@@ -14,7 +13,7 @@ use wasm_bindgen::JsValue;
 
 use crate::dom::events::Listener;
 use crate::dom::page::document;
-use crate::figure::command::{Command, CoreCommand, DetailsCommand, ToolCommand};
+use crate::figure::command::{Command, DetailsCommand, ToolCommand};
 use crate::figure::handle::LabHandle;
 use crate::figure::parts::Part;
 use crate::lab::sheet::{INSPECTOR_CHUNK, Sheet, Tab};
@@ -69,7 +68,7 @@ thread_local! {
     pub static MENUS: Cell<Option<OpenMenu>> = const { Cell::new(None) };
     /// The parts that the chunk `drawings` draws. A page that has any loads it with `controls`.
     pub static DRAWING_PARTS: Cell<&'static [Part]> = const { Cell::new(&[]) };
-    /// The same for the chunks with scenes.
+    /// The parts around a scene. They are set when a scene's chunk has loaded, which is before its lab is mounted.
     pub static SCENE_PARTS: Cell<&'static [Part]> = const { Cell::new(&[]) };
     static LOADED_CHUNKS: RefCell<Vec<String>> = const { RefCell::new(Vec::new()) };
     /// The function of `boot.js` that fetches chunks.
@@ -102,12 +101,6 @@ pub(crate) fn missing_chunks(state: &LabState, command: &Command) -> Option<Stri
         needed
     };
     let needed = match command {
-        // The run would pass unseen behind the poster.
-        Command::Core(CoreCommand::TogglePlay | CoreCommand::PlayToAnswer { .. })
-            if illustration::is_loading(&state.facts()) =>
-        {
-            Vec::new()
-        }
         Command::Core(_) => return None,
         Command::Tool(_) => Vec::new(),
         Command::OpenMenu(..) => vec!["menus"],
@@ -142,7 +135,6 @@ pub(crate) fn defer_command(state: &LabState, command: Command, chunks: &str) {
     // A reader who presses again while waiting doesn't mean to undo what hasn't happened yet.
     pending.retain(|earlier| match (earlier, &command) {
         (Command::Details(a), Command::Details(b)) => a != b,
-        (Command::Core(_), Command::Core(_)) => false,
         _ => true,
     });
     pending.push(command);

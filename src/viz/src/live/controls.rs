@@ -15,10 +15,10 @@ use crate::figure::handle::LabHandle;
 use crate::figure::parts::Part;
 use crate::figure::{status, timeline};
 use crate::lab::state::{ControlHooks, LabState};
-use crate::live::chunks::{self, ControlsChunk, DRAWING_PARTS, SCENE_PARTS, Subscriptions};
+use crate::live::chunks::{self, ControlsChunk, DRAWING_PARTS, Subscriptions};
 use crate::live::input::{lasso, moves};
 use crate::live::parts::keep_parts_drawn;
-use crate::live::{buttons, input, menus, motion, prose, tools};
+use crate::live::{buttons, input, menus, prose, tools};
 use crate::panels::{challenge, menu, share_link, sides, text_view, why};
 
 const PARTS: &[Part] = &[
@@ -44,9 +44,11 @@ static CHUNK: ControlsChunk = ControlsChunk {
     run_changes: share_link::changed_run_link,
 };
 
-/// Returns the chunk's table, and installs the sentences about events, which belong in the same chunk.
+/// Returns the chunk's table, and installs what has to come with it: the sentences about refusals, and the ring and the
+/// rows, which stand in for a scene when the reader's settings allow none.
 pub fn install_chunk() -> &'static ControlsChunk {
-    registry::chunks::install_event_text();
+    model::words::lazy::install_refusal_text();
+    pictures::stage::install_network();
     &CHUNK
 }
 
@@ -66,7 +68,7 @@ fn precompile_step(state: &LabState, nth: usize) -> bool {
     match nth.checked_sub(WARM_UP_QUERIES.len()) {
         None => WARM_UP_QUERIES[nth](state),
         Some(nth) => {
-            let Some((_, draw)) = PARTS.iter().chain(DRAWING_PARTS.get()).chain(SCENE_PARTS.get()).nth(nth) else {
+            let Some((_, draw)) = PARTS.iter().chain(DRAWING_PARTS.get()).nth(nth) else {
                 return false;
             };
             drop(draw(state));
@@ -80,8 +82,6 @@ fn attach(handle: &LabHandle) -> Subscriptions {
     close_details_and_remove_stale_components(handle);
     let mut all = Subscriptions { effects: keep_parts_drawn(figure, state, PARTS), listeners: Vec::new() };
     all.effects.extend(keep_parts_drawn(figure, state, DRAWING_PARTS.get()));
-    all.effects.extend(keep_parts_drawn(figure, state, SCENE_PARTS.get()));
-    motion::redraw_with_illustration(state);
     // The challenge was encoded when the page was built, so one that can't be decoded counts as none.
     state.start_challenge(state.challenge.encoded.as_ref().and_then(|sealed| sealed.decode().unwrap_or_default()));
     share_link::open_linked_run(handle);

@@ -10,9 +10,9 @@ use pictures::canvas::fingerprint::hash_text;
 use pictures::node::{
     elapsed_tick_count, heartbeat_tick_paths, timer_arc_path, timer_dash_array, timer_fraction_left, timer_start_path,
 };
-use pictures::stage::{DrawnItems, LAYERS, LOGS_LAYER, NODES_LAYER, Picture, STREAMS_LAYER};
+use pictures::stage::{DrawnItems, LOGS_LAYER, NODES_LAYER, Picture, STREAMS_LAYER};
 use pictures::viewport::Viewport;
-use pictures::{illustration, message, stream, words};
+use pictures::{message, stream, words};
 use reactive_graph::effect::ImmediateEffect;
 use reactive_graph::prelude::*;
 use send_wrapper::SendWrapper;
@@ -59,9 +59,7 @@ struct OpeningItems(RefCell<Option<(Viewport, DrawnItems)>>);
 pub(super) fn prepare_stage(state: &LabState, picture: &Picture) -> maud::Markup {
     let drawn = DrawnItems::of(picture, &DrawnItems::default(), &mut state.facts().anchor_memory("stage").borrow_mut());
     let markup = picture.draw_svg_of(&drawn, "");
-    if !state.lesson_text.stake.has_scene() {
-        state.extensions.get_or_default::<OpeningItems>().0.replace(Some((picture.layout.viewport, drawn)));
-    }
+    state.extensions.get_or_default::<OpeningItems>().0.replace(Some((picture.layout.viewport, drawn)));
     markup
 }
 
@@ -72,9 +70,6 @@ pub(crate) fn keep_stage_drawn(figure: &HtmlElement, state: &Rc<LabState>, wake:
     let drawn = ImmediateEffect::new(move || {
         let (place, state) = &*held;
         let frame = state.sizes.viewport.get();
-        if illustration::is_loading(&state.facts()) {
-            return;
-        }
         let stage = cached_stage_elements(state);
         let mut stage = stage.borrow_mut();
         let picture = Picture::of(&state.facts(), frame, stage.as_ref().map(|stage| &stage.picture));
@@ -100,13 +95,6 @@ pub(crate) fn keep_stage_drawn(figure: &HtmlElement, state: &Rc<LabState>, wake:
         }
     });
     vec![drawn, named]
-}
-
-/// Replaces a lab's poster with its scene, once the scene's chunk has loaded.
-pub(crate) fn redraw_with_illustration(state: &LabState) {
-    if state.lesson_text.stake.has_scene() {
-        state.sizes.viewport.set(state.sizes.viewport.get_untracked());
-    }
 }
 
 /// Redraws the stage with fresh positions, after a process was moved.
@@ -142,7 +130,7 @@ impl StageElements {
         patch(place, picture.draw_svg_of(&drawn, "is-live").into_string());
         let svg = place.first_element_child()?;
         let mut rows = Vec::new();
-        for (depth, layer) in LAYERS.iter().enumerate() {
+        for (depth, layer) in picture.layers.iter().enumerate() {
             let row = find_inside(&svg, &format!(".{}", layer.name))?;
             rows.push(KeyedList::adopt(row, &drawn.item_keys(depth)));
         }

@@ -104,12 +104,15 @@ fn mount(figure: &HtmlElement) -> Result<MountedLab, JsValue> {
     let (state, mut effects) = opening::run_remaining_steps(figure)?;
     let handle = LabHandle { state: Rc::clone(&state), figure: figure.clone(), dispatch: input::command::dispatch };
     effects.extend(keep_parts_drawn(figure, &state, STATUS_PARTS));
+    effects.extend(keep_parts_drawn(figure, &state, chunks::SCENE_PARTS.get()));
     effects.push(buttons::wake_when_touched(figure, &state));
     effects.extend(buttons::sync_buttons(figure, &state));
     let mut listeners = input::listen(&handle);
     let beside = find_lab_references(&handle.state.lab().id).into_iter().filter(|place| !figure.contains(Some(place)));
     let beside: Vec<_> = beside.collect();
     listeners.extend(beside.iter().map(|place| input::listen_to_buttons(place, &handle)));
+    let settings = beside.iter().filter(|place| place.has_attribute("data-key") || place.has_attribute("data-presets"));
+    listeners.extend(settings.map(|place| handle.add_listener(place, "input", input::command::on_input)));
     state.register_questions(super::questions::find_questions(&beside));
     if state.lab().size == Size::Hero && !state.playback.reduced_motion.get() {
         state.play_opening();

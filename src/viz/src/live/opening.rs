@@ -8,7 +8,7 @@ use core::pin::Pin;
 use core::task::{Context, Poll, Waker};
 use std::rc::Rc;
 
-use pictures::stage::{LAYERS, Picture};
+use pictures::stage::Picture;
 use reactive_graph::effect::ImmediateEffect;
 use reactive_graph::prelude::*;
 use sim::Time;
@@ -110,7 +110,7 @@ async fn open_in_steps(figure: HtmlElement) -> OpenLabResult {
     state.refresh();
     yield_now().await;
     let picture = Picture::of(&state.facts(), state.sizes.viewport.get_untracked(), None);
-    for layer in &LAYERS {
+    for layer in picture.layers {
         yield_now().await;
         if !(layer.keyed_items)(&picture).is_empty() {
             drop((layer.draw)(&picture, 0, &mut picture.layout.viewport.canvas()));

@@ -19,17 +19,15 @@ use crate::dom::events::{Listener, closest};
 use crate::dom::page::{attribute, find_lab_references, for_each_match, now_ms, set_boolean_attribute};
 use crate::figure::handle::LabHandle;
 use crate::lab::state::LabState;
+use crate::live::frame;
 use crate::live::scheduler::{self, RenderTask};
-use crate::live::{frame, input};
 
-/// Keeps the controls in sync with the run, and listens to sliders. `mount` listens to the buttons.
+/// Keeps the controls in sync with the run. `mount` listens to their buttons and sliders.
 pub(crate) fn sync_text_controls(handle: &LabHandle) -> (Vec<ImmediateEffect>, Vec<Listener>) {
     let all = find_lab_references(&handle.state.lab().id);
     let mut listeners: Vec<_> = all.iter().flat_map(|place| highlight_targets_on_hover(handle, place)).collect();
     let (turned, others): (Vec<_>, Vec<_>) =
         all.into_iter().partition(|place| place.has_attribute("data-key") || place.has_attribute("data-presets"));
-    let beside = turned.iter().filter(|place| !handle.figure.contains(Some(place)));
-    listeners.extend(beside.map(|el| handle.add_listener(el, "input", input::command::on_input)));
     for question in others.iter().filter(|place| place.has_attribute("data-asks")) {
         listeners.extend(
             ["settled", "unsettled", "reopened"].map(|kind| handle.add_listener(question, kind, on_question_change)),
@@ -194,7 +192,7 @@ fn run_step(state: &LabState, code: &str, is_first: bool) -> bool {
         ("!", span) => {
             state.play_to(span.map(|span| (state.now() + span, state.lab().slowdown.min(slowdown_to_fit(span)))));
         }
-        _ => return labs::decode_action(code).is_ok_and(|action| state.apply_action(action)),
+        _ => return labs::decode_action(code).is_ok_and(|action| state.apply_control(action)),
     }
     true
 }

@@ -85,12 +85,19 @@ pub fn intro_end(scenario: &Scenario, now: Time, slowdown: u32) -> Time {
     answered.unwrap_or(end)
 }
 
-/// Returns the chunks of the scenes that a protocol's runs can have beside the map, each after a space.
-pub fn scene_chunks(protocol: &str) -> &'static str {
+/// Returns the chunks of the scenes that a protocol's runs can have beside the map.
+pub fn scene_chunks(protocol: &str) -> &'static [&'static str] {
     match protocol {
-        "load" => " scenes request_scenes",
-        "app" | "clocks" => " request_scenes",
-        "fleet" | "merge" | "coordination" | "programs" | "commit" | "gossip" | "consumers" => " scenes",
-        _ => "",
+        "app" => &["scene_trace"],
+        "clocks" => &["scene_clocks"],
+        "commit" => &["scene_commit"],
+        "consumers" => &["scene_topic"],
+        "coordination" => &["scene_watchers", "scene_lanes"],
+        "fleet" => &["scene_sites"],
+        "gossip" => &["scene_gossip"],
+        "load" => &["scene_queue", "scene_keys", "scene_zones"],
+        "merge" => &["scene_merge"],
+        "programs" => &["scene_services", "scene_lanes", "scene_pipeline"],
+        _ => &[],
     }
 }

@@ -310,8 +310,8 @@ fn the_scene_of_any_lab_is_in_a_chunk_that_the_playground_fetches_for_its_protoc
     for block in fixture::course_labs() {
         let stake = super::presentation::drawings_for(&block.lab, &block.lab.start()).stake;
         let Some(kind) = stake.scene_anywhere() else { continue };
-        let needed = if kind.follows_requests() { " request_scenes" } else { " scenes" };
+        let needed = pictures::scenes::chunks::chunk_of_view(&block.lab.start().scene(kind).unwrap());
         let fetched = super::presentation::scene_chunks(block.lab.scenario.protocol.name());
-        assert!(fetched.contains(needed), "{}: {kind:?}", block.lab.id);
+        assert!(fetched.contains(&needed), "{}: {kind:?}", block.lab.id);
     }
 }

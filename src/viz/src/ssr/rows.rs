@@ -5,6 +5,7 @@ use labs::{Control, Holdings, Lab, Size};
 use maud::{Markup, PreEscaped, html};
 use model::view::scene::SceneKind;
 use pictures::key::expected_entries;
+use pictures::scenes::chunks::chunk_of_stage;
 use pictures::stage::{has_strip, wide_viewport};
 use pictures::{illustration, words};
 use reactive_graph::prelude::*;
@@ -49,9 +50,10 @@ fn has_load_in_scene(state: &LabState) -> bool {
 /// Renders the picture, with its legend and business figures.
 pub(super) fn render_stage(state: &LabState, draw: DrawPart) -> Markup {
     let stake = &state.lesson_text.stake;
+    let scene_chunk = state.with_run(|run| chunk_of_stage(stake, run));
     let works = !stake.has_scene() && !state.with_run(|run| run.server_requests().is_empty());
     html! {
-        div.stage.has-scene[stake.has_scene()].has-table[matches!(stake.holdings, Some(Holdings::Rows | Holdings::Scene(_)))] data-scene-chunk=[stake.scene_chunk()] {
+        div.stage.has-scene[stake.has_scene()].has-table[matches!(stake.holdings, Some(Holdings::Rows | Holdings::Scene(_)))] data-scene-chunk=(scene_chunk) {
             div.stage-stack {
                 div data-part="stage" { (draw(state, "stage")) }
                 @if works { div.work-over data-part="work" { (draw(state, "work")) } }

@@ -79,7 +79,7 @@ pub enum SceneKind {
 }
 
 impl SceneKind {
-    /// Whether it is one of the scenes that follow requests, which the page fetches apart from the others.
+    /// Whether it is one of the scenes that follow requests, as opposed to showing a system's state.
     pub const fn follows_requests(self) -> bool {
         matches!(self, Self::Trace | Self::Queue | Self::Curve)
     }

@@ -18,7 +18,7 @@ use crate::fixture::{
 };
 use crate::key::{render_legend, render_whole_legend};
 use crate::snapshot::Selection;
-use crate::stage::{LAYERS, Picture, draw_rows_without_network, wide_viewport};
+use crate::stage::{Picture, draw_rows_without_network, wide_viewport};
 use crate::viewport::{LayoutKind, Viewport};
 
 fn drawn(state: &TestLab) -> String {
@@ -129,8 +129,9 @@ fn a_log_that_ends_within_a_fold_says_where() {
 fn a_clients_note_is_redrawn_when_a_setting_changes_only_how_long_it_waited() {
     let note = |state: &TestLab| {
         state.seek(ms(4_170));
-        let clients = LAYERS.iter().find(|layer| layer.name == "clients").unwrap();
-        (clients.keyed_items)(&Picture::of(&state.facts(), wide_viewport(&state.facts()), None))
+        let picture = Picture::of(&state.facts(), wide_viewport(&state.facts()), None);
+        let clients = picture.layers.iter().find(|layer| layer.name == "clients").unwrap();
+        (clients.keyed_items)(&picture)
     };
     let state = course_lab("wait-for-all");
     let before = note(&state);

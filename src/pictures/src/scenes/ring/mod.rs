@@ -21,6 +21,7 @@ use crate::layout::Layout;
 use crate::node::describe_faults;
 
 /// The room beside each server, for its log or its queue.
+#[derive(Default)]
 pub(crate) struct RingScene {
     areas: Vec<Option<Rect>>,
     has_queues: bool,

@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use model::playback::{RunQueries as _, SeekableRun as _};
+use model::playback::SeekableRun as _;
 use model::simulation::Simulation;
 use model::system::System;
 use model::testing::{ms, random_outages, scenario, seeds};

@@ -37,6 +37,7 @@ const RELEASE_TIER_SPECS: &[&str] = &[
     "drawings",
     "dropped",
     "effects",
+    "first-chunks",
     "first-repair",
     "in-sight",
     "lab-mounts",

@@ -45,7 +45,7 @@ impl Playground {
     async fn load_protocol_chunks(self, protocol: &str) -> Result<bool, String> {
         self.open_request_count.update_value(|count| *count += 1);
         let request = self.open_request_count.get_value();
-        let names = format!("{protocol} {protocol}_queries drawings{}", scene_chunks(protocol));
+        let names = [&[&*format!("{protocol} {protocol}_queries drawings")], scene_chunks(protocol)].concat().join(" ");
         let loading = self.load_chunks.get_value().call1(&JsValue::NULL, &names.into()).unwrap_or_default();
         let unreachable = "the code for it could not be fetched. Check the connection, or allow this site in your ad blocker, and try again";
         JsFuture::from(loading.unchecked_into::<js_sys::Promise>()).await.map_err(|_| unreachable)?;

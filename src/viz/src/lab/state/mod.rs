@@ -10,7 +10,7 @@ use labs::{Lab, LessonSentence, LessonText};
 use model::chart::{Chart, METRICS_WINDOW};
 use model::headline::Headline;
 use model::scenario::Scheduled;
-use pictures::facts::{LabFacts, WithClientNames};
+use pictures::facts::LabFacts;
 use pictures::snapshot::{ComputeDetails, Selection, Snapshot};
 use pictures::type_map::TypeMap;
 use reactive_graph::prelude::*;
@@ -158,7 +158,6 @@ impl LabState {
             selection: self.focus.selection.get(),
             picked_sides: self.cut_tools.picked_sides.get(),
             viewport: self.sizes.viewport.get(),
-            with_client_names: self.hooks.get().map(|hooks| hooks.with_client_names),
             memory: &self.caches.pictures,
         }
     }
@@ -310,7 +309,7 @@ pub(crate) struct ControlHooks {
     /// Returns the event for a lesson's sentence, or else for the run's headline.
     pub(super) event_to_explain: fn(&LabState, Option<&LessonSentence>) -> Option<EventId>,
     /// Rewrites a sentence in the lesson's terms, given the process names.
-    pub(super) with_client_names: WithClientNames,
+    pub(super) with_client_names: fn(&str, &[String], &labs::People) -> String,
     /// Announces to screen readers what happened between two snapshots.
     pub(crate) announce: Announce,
 }
