@@ -14,7 +14,7 @@ import { goToAnswer, isInSight, showVerdictBar } from './verdict-bar.js';
  */
 const verdictOn = (guess, answer, isRunChanged) => {
   if (!answer) return '';
-  if (!guess) return `The answer is ${answer}.`;
+  if (!guess) return isRunChanged ? `Without your changes, the answer is ${answer}.` : `The answer is ${answer}.`;
   if (guess === answer)
     return `You guessed ${guess}, ${isRunChanged ? 'the lesson’s answer' : 'and that’s what happened'}.`;
   return `You guessed ${guess}; ${isRunChanged ? 'the lesson’s answer is' : 'it was'} ${answer}.`;

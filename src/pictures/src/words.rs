@@ -207,7 +207,8 @@ pub fn render_with_styled_names(text: &str, names: &[String]) -> Markup {
     while !rest.is_empty() {
         let end = rest.find(|c| !is_name_char(c)).unwrap_or(rest.len());
         let (word, tail) = rest.split_at(end);
-        if names.iter().any(|n| n == word) {
+        let is_article = word == "A" && [" message ", " promise ", " link "].iter().any(|noun| tail.starts_with(noun));
+        if !is_article && names.iter().any(|n| n == word) {
             render_process_name(word).render_to(&mut out);
         } else {
             word.render_to(&mut out);

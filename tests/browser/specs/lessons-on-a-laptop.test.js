@@ -24,6 +24,7 @@ visitEachLesson('a laptop', {
     await t.test('each lab that is asked about shows its answer within twenty seconds', () => answersComeSoon(prerendered));
     await t.test('all the code that a lab needs to move stays within 325 KB', releaseOnly, (sizes) => codeIsSmall(sizes, html, page.url()));
     await t.test('every lab comes to life, plays, stops, and unfolds over the text', () => labsPlay(page));
+    await t.test('every mark of a scene has a style', async () => assert.deepEqual(await page.evaluate(unstyledMarks), []));
     await t.test('clients are drawn on their side of a cut', () => clientsKeepSides(page, prerendered));
   },
 });
@@ -91,6 +92,13 @@ async function clientsKeepSides(page, prerendered) {
     wrong.push(...clients.filter(([, isOnItsSide]) => !isOnItsSide).map(([name]) => `${name} in ${lab}`));
   }
   assert.deepEqual(wrong, []);
+}
+
+/** In the page: the classes of the marks that have SVG's own black fill and no stroke. A line is then invisible. */
+function unstyledMarks() {
+  const marks = [...document.querySelectorAll('.illustration :is(path, rect, circle)')].filter((mark) => !mark.closest('clipPath, mask'));
+  const isUnstyled = ({ fill, stroke }) => fill === 'rgb(0, 0, 0)' && stroke === 'none';
+  return [...new Set(marks.filter((mark) => isUnstyled(getComputedStyle(mark))).map((mark) => mark.getAttribute('class')))];
 }
 
 /** In the page: each client of a lab with one straight cut, and whether it is drawn on the same side as its servers. */

@@ -211,8 +211,8 @@ fn draw_uptime(canvas: &mut SceneCanvas<'_>, chart: Chart, y: f32, outages: &[Ou
     }
     for group in groups {
         let style = if group.impact.failed > 0 { TextStyle::FAULT } else { TextStyle::STRONG };
-        let label =
-            Label::new(style, &group.wordings(canvas)).at(Anchor::start(point(group.x, y - chart.label_distance())));
+        let label = Label::new(style.class("halo"), &group.wordings(canvas))
+            .at(Anchor::start(point(group.x, y - chart.label_distance())));
         canvas.label(label.max_width((axis.end - group.x).max(group.least_width(canvas))).sliding().required());
     }
 }

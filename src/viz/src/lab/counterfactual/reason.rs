@@ -28,6 +28,8 @@ pub(crate) enum Reason {
     WithinChance(StoryFigure, i64),
     /// The numbers of failed requests do.
     FailuresWithinChance,
+    /// One run has just had its first answer since the change, and the other may be about to.
+    AnswersWithinChance,
     Unknown,
 }
 
@@ -42,6 +44,9 @@ impl Reason {
         }
         if totals.failed != usual.failed {
             return Self::FailuresWithinChance;
+        }
+        if (totals.answered == 0) != (usual.answered == 0) {
+            return Self::AnswersWithinChance;
         }
         if !change.is_fault() {
             return Self::Unknown;

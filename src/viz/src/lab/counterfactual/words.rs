@@ -200,12 +200,17 @@ impl Wording {
                 unnoticed(&format!("{reached} of {voters} are still a majority"))
             }
             Reason::NoMessageStopped if self.targets.is_empty() => unnoticed("no message has tried to cross it"),
-            Reason::NoMessageStopped => unnoticed(&["nothing has been sent to ", &self.targets, " since"].concat()),
+            Reason::NoMessageStopped => unnoticed(&["no message has reached ", &self.targets, " since"].concat()),
             Reason::NoRequests => unnoticed_by("No client", "there has been no request since"),
             Reason::RequestsSucceed => unnoticed_by("No client", "requests still succeed"),
             Reason::RequestsFailAnyway => {
                 format!("{subject} has made little difference so far: requests fail with or without it.")
             }
+            // The baseline may have had this value a moment ago, or have it in a moment.
+            Reason::WithinChance(figure, usual) if figure.value.abs_diff(*usual) * 2 >= usual.unsigned_abs() => {
+                format!("It’s too early to say what {} does: {}.", self.noun, figure.phrase(Some(*usual)))
+            }
+            Reason::AnswersWithinChance => format!("It’s too early to say what {} does to the clients.", self.noun),
             Reason::WithinChance(figure, usual) => {
                 format!("{subject} has made little difference so far: {}.", figure.phrase(Some(*usual)))
             }

@@ -256,3 +256,11 @@ fn a_figure_that_only_changes_its_label_is_no_effect() {
     state.crash_or_restart(server(&state, "n14"));
     assert!(!sentence_at(&state, 35_000).contains("node crashed"));
 }
+
+#[test]
+fn an_answer_that_has_only_just_come_in_the_baseline_is_not_denied() {
+    let state = lab_numbered("2-3");
+    state.seek(ms(175));
+    state.crash_or_restart(server(&state, "D"));
+    assert_eq!(sentence_at(&state, 310), "It’s too early to say what crashing D does to the clients.");
+}

@@ -198,7 +198,8 @@ impl Pair {
     /// Returns whether the reason for "no difference" is true.
     pub(super) fn supports(&self, reason: &Reason, stake: &Stake) -> bool {
         let run = &self.runs[0];
-        let ([succeeded, failed], [_, usually_failed]) = (self.outcomes(run), self.outcomes(&self.runs[1]));
+        let ([succeeded, failed], [usually_succeeded, usually_failed]) =
+            (self.outcomes(run), self.outcomes(&self.runs[1]));
         match reason {
             Reason::Majority { leader, reached, voters } => {
                 let view = run.view();
@@ -235,6 +236,7 @@ impl Pair {
                 failed.abs_diff(usually_failed) <= 3
                     || failed.abs_diff(usually_failed) * 2 <= failed.max(usually_failed)
             }
+            Reason::AnswersWithinChance => failed == usually_failed && (succeeded == 0) != (usually_succeeded == 0),
             Reason::Unknown => {
                 let [figures, usual] = self.both(|run| run.summary().figures);
                 let is_same =
