@@ -54,7 +54,10 @@ const record = (lesson) => {
 /** @param {string} lesson */
 const followReader = (lesson) => {
   let restTimer = 0;
+  // A page that is left on its way to the address's section would record one that it only passes.
+  let isArriving = Boolean(location.hash);
   const save = () => {
+    isArriving = false;
     if (restTimer) record(lesson);
     clearTimeout(restTimer);
     restTimer = 0;
@@ -64,7 +67,7 @@ const followReader = (lesson) => {
     restTimer = setTimeout(save, REST_MS);
   };
   addEventListener('scroll', onMove, { passive: true });
-  addEventListener('pagehide', save);
+  addEventListener('pagehide', () => isArriving || save());
   if (location.hash) onMove();
 };
 

@@ -100,7 +100,9 @@ describe('with a script blocked', releaseOnly, () => {
       const plate = page.locator(shown).first();
       await plate.scrollIntoViewIfNeeded();
       const lively = plate.and(page.locator('[data-complete], [data-board][data-mounted]'));
-      await lively.or(page.getByText('ad blocker')).first().waitFor();
+      // Another plate may fail while this one is still on its way.
+      const note = page.getByText('ad blocker').and(page.locator(`:not(.plate *), ${shown} *`));
+      await lively.or(note).first().waitFor();
     }
     return { page, context, record };
   };

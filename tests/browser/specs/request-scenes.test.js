@@ -2,7 +2,7 @@
 
 import assert from 'node:assert/strict';
 import { after, before, test } from 'node:test';
-import { launch, until, visit } from '../lib/browser.js';
+import { launch, visit } from '../lib/browser.js';
 import { mount } from '../lib/plate.js';
 import { serve } from '../lib/site.js';
 

@@ -143,14 +143,14 @@ describe('labs', () => {
     const modules = (...parts) => page.evaluate((names) => [...new Set(names.flatMap((name) => document.querySelector(`meta[name="${name}"]`)?.content.split(' ') ?? []))]
       .map((path) => new URL(path, document.baseURI).href).sort(), parts);
     const fetched = () => record.requests.filter((url) => url.endsWith('.wasm')).sort();
-    assert.deepEqual(fetched(), await modules('app-wasm', 'app-controls'));
+    assert.deepEqual(fetched(), await modules('app-wasm', 'app-raft', 'app-raft_queries', 'app-controls'));
     const [one, two] = [await mount(page, 'first-election'), await mount(page, 'all-alike')];
     for (const plate of [one, two]) {
       await plate.open('machines');
       await plate.shut();
     }
     const tabs = ['results', 'messages', 'machines', 'inspector', 'logs', 'settings', 'text', 'export'].map((tab) => `app-tab_${tab}`);
-    assert.deepEqual(fetched(), await modules('app-wasm', 'app-controls', 'app-details', ...tabs), 'and what unfolds once it is reached for');
+    assert.deepEqual(fetched(), await modules('app-wasm', 'app-raft', 'app-raft_queries', 'app-controls', 'app-details', ...tabs), 'and what unfolds once it is reached for');
     const starts = [await us(one), await us(two)];
     await one.press('play');
     await two.press('play');
