@@ -17,7 +17,7 @@ import { DESKTOP, SLOWER, TASK_BUDGET_MS, at, longestTask, ofPage, speed, took, 
 const labs = [
   { name: 'steady', what: '5 nodes, steady traffic', budget_ms: 2, median_ms: 1 },
   { name: 'crowd', what: '100 nodes, 500 messages in flight', budget_ms: 6, median_ms: 2.5 },
-  { name: 'load', what: '10 servers, 2,000 requests a second', budget_ms: 8, faster: 5, like: 'scaling/one-big-box-first/' },
+  { name: 'load', what: '10 servers, 2,000 requests a second', budget_ms: 8, faster: 5, like: 'scaling/queues-balancers-and-the-tail/' },
 ];
 /** How long each is played, in ms. */
 const PLAYED_MS = 10_000;
@@ -67,6 +67,7 @@ async function measure(browser, bench, { name, faster }) {
   const inFlight = () => root.locator('.msgs').first().evaluate((group) => [...group.querySelectorAll(':scope > :not([display])')]
     .reduce((sum, one) => sum + (one.getAttribute('d')?.match(/M/g).length ?? 1), 0));
   const messages = [await inFlight()];
+  await root.evaluate((figure) => figure.setAttribute('data-awake', ''));
   if (faster) await root.locator('[data-do="speed"]').selectOption('0');
   // The first frames build what the later ones write to.
   await plate.press('play');

@@ -46,7 +46,7 @@ const pressAll = async ([shown, known]) => {
   };
   // Boxes with an id are for styles.
   const inSight = () => [...document.querySelectorAll('button:not([popovertarget]), input:is([type="checkbox"]:not([id]), [type="search"])')]
-    .filter((one) => !one.disabled && one.checkVisibility({ visibilityProperty: true }))
+    .filter((one) => !one.matches(':disabled') && one.checkVisibility({ visibilityProperty: true }))
     .filter((one) => one.closest('.plate')?.matches(shown) !== false);
   const press = (one) => {
     click.call(one);
@@ -100,8 +100,8 @@ describe('with a script blocked', releaseOnly, () => {
       const plate = page.locator(shown).first();
       await plate.scrollIntoViewIfNeeded();
       const lively = plate.and(page.locator('[data-complete], [data-board][data-mounted]'));
-      // Another plate may fail while this one is still on its way.
-      const note = page.getByText('ad blocker').and(page.locator(`:not(.plate *), ${shown} *`));
+      // Without a chunk, another plate may fail while this one is still on its way.
+      const note = (blocked?.includes('/part-') ? plate : page).getByText('ad blocker');
       await lively.or(note).first().waitFor();
     }
     return { page, context, record };
