@@ -41,7 +41,7 @@ document.addEventListener('excuse', ({ target, detail: error }) => {
   const why = error ?? 'it ran into a bug. Reload the page to start it again.';
   const text = typeof why === 'string'
     ? `This lab could not be started: ${why}`
-    : `This lab could not be started. What you see is its first moment, and the account in words is complete. ${cure(why)}`;
+    : `This lab could not be started. What you see is a still picture, and the account in words is complete. ${cure(why)}`;
   const note = plateNote(text, 'alert');
   if (text.endsWith(CURE)) note.append(' ', retryButton(target, note));
   target.prepend(note);
