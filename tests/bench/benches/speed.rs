@@ -17,8 +17,9 @@ use sim::Time;
 #[cfg(target_arch = "wasm32")]
 use wasm_bindgen_test::{Criterion, console_log as println, wasm_bindgen_bench, wasm_bindgen_test_configure};
 
+// On the page's own thread, the run outlasts the 30 s that ChromeDriver waits for an answer.
 #[cfg(target_arch = "wasm32")]
-wasm_bindgen_test_configure!(run_in_browser);
+wasm_bindgen_test_configure!(run_in_dedicated_worker);
 
 const GOLDEN: &str = include_str!("../../wasm/golden.txt");
 
