@@ -65,6 +65,11 @@ pub fn find_lab_references(lab: &str) -> Vec<HtmlElement> {
     found
 }
 
+/// Whether a lab's reference is a control for its settings: a slider, or a choice of presets.
+pub(crate) fn is_setting_control(place: &HtmlElement) -> bool {
+    place.has_attribute("data-key") || place.has_attribute("data-presets")
+}
+
 /// Clones the content of the `data-for-labs` template with this name.
 pub fn clone_template(name: &str) -> Option<Element> {
     let template = document().query_selector(&format!("template[data-for-labs=\"{name}\"]")).ok().flatten()?;

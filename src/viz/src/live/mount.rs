@@ -13,7 +13,7 @@ use wasm_bindgen::{JsCast, JsValue};
 use web_sys::{HtmlElement, IntersectionObserver, IntersectionObserverEntry};
 
 use crate::dom::events::{Listener, with_current_figure};
-use crate::dom::page::find_lab_references;
+use crate::dom::page::{find_lab_references, is_setting_control};
 use crate::figure::handle::LabHandle;
 use crate::figure::parts::STATUS_PARTS;
 use crate::lab::state::LabState;
@@ -111,7 +111,7 @@ fn mount(figure: &HtmlElement) -> Result<MountedLab, JsValue> {
     let beside = find_lab_references(&handle.state.lab().id).into_iter().filter(|place| !figure.contains(Some(place)));
     let beside: Vec<_> = beside.collect();
     listeners.extend(beside.iter().map(|place| input::listen_to_buttons(place, &handle)));
-    let settings = beside.iter().filter(|place| place.has_attribute("data-key") || place.has_attribute("data-presets"));
+    let settings = beside.iter().filter(|place| is_setting_control(place));
     listeners.extend(settings.map(|place| handle.add_listener(place, "input", input::command::on_input)));
     state.register_questions(super::questions::find_questions(&beside));
     if state.lab().size == Size::Hero && !state.playback.reduced_motion.get() {

@@ -16,7 +16,9 @@ use wasm_bindgen::JsCast;
 use web_sys::{Element, Event, HtmlElement, HtmlInputElement};
 
 use crate::dom::events::{Listener, closest};
-use crate::dom::page::{attribute, find_lab_references, for_each_match, now_ms, set_boolean_attribute};
+use crate::dom::page::{
+    attribute, find_lab_references, for_each_match, is_setting_control, now_ms, set_boolean_attribute,
+};
 use crate::figure::handle::LabHandle;
 use crate::lab::state::LabState;
 use crate::live::frame;
@@ -26,8 +28,7 @@ use crate::live::scheduler::{self, RenderTask};
 pub(crate) fn sync_text_controls(handle: &LabHandle) -> (Vec<ImmediateEffect>, Vec<Listener>) {
     let all = find_lab_references(&handle.state.lab().id);
     let mut listeners: Vec<_> = all.iter().flat_map(|place| highlight_targets_on_hover(handle, place)).collect();
-    let (turned, others): (Vec<_>, Vec<_>) =
-        all.into_iter().partition(|place| place.has_attribute("data-key") || place.has_attribute("data-presets"));
+    let (turned, others): (Vec<_>, Vec<_>) = all.into_iter().partition(is_setting_control);
     for question in others.iter().filter(|place| place.has_attribute("data-asks")) {
         listeners.extend(
             ["settled", "unsettled", "reopened"].map(|kind| handle.add_listener(question, kind, on_question_change)),
