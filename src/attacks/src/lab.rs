@@ -136,9 +136,7 @@ pub fn run_job(job: &str, report: &mut dyn FnMut(Report)) -> Result<(), String> 
     let (code, declared_promise, options, seed_step): (String, _, AttackOptions, usize) =
         decode_message(job).ok_or(VERSION_MISMATCH)?;
     let (scenario, _) = decode_run(&code).map_err(|error| error.to_string())?;
-    let target = AttackedLab { scenario, declared_promise };
-    target.validate()?;
-    try_seeds(&target, &options, seed_step, report).map_err(|error| error.to_string())
+    run_every_nth_seed(&AttackedLab { scenario, declared_promise }, &options, seed_step, report)
 }
 
 /// Tries the options' seeds in order, and shrinks the first run that breaks the promise.
@@ -146,8 +144,17 @@ pub fn run_job(job: &str, report: &mut dyn FnMut(Report)) -> Result<(), String> 
 /// If the target already breaks it without random faults, that counts as run 1, because other seeds and faults could
 /// hide the failure that the reader is looking at.
 pub fn run(target: &AttackedLab, options: &AttackOptions, report: &mut dyn FnMut(Report)) -> Result<(), String> {
+    run_every_nth_seed(target, options, 1, report)
+}
+
+fn run_every_nth_seed(
+    target: &AttackedLab,
+    options: &AttackOptions,
+    seed_step: usize,
+    report: &mut dyn FnMut(Report),
+) -> Result<(), String> {
     target.validate()?;
-    try_seeds(target, options, 1, report).map_err(|error| error.to_string())
+    try_seeds(target, options, seed_step, report).map_err(|error| error.to_string())
 }
 
 fn try_seeds(

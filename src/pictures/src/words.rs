@@ -200,6 +200,11 @@ pub fn render_self_link(id: &str, title: &str) -> Markup {
     html! { a href={ "#" (id) } { (title) } }
 }
 
+/// What follows the article "A" in generated sentences, where it must not be taken for the server A. The sentences
+/// can't mark their names instead, because a lab's `phrases` match them as plain text.
+const WORDS_AFTER_ARTICLE: [&str; 9] =
+    ["key", "link", "message", "promise", "request", "single", "timer", "vote", "write"];
+
 /// Styles the process names in a text as in the picture.
 pub fn render_with_styled_names(text: &str, names: &[String]) -> Markup {
     let mut out = String::new();
@@ -207,7 +212,7 @@ pub fn render_with_styled_names(text: &str, names: &[String]) -> Markup {
     while !rest.is_empty() {
         let end = rest.find(|c| !is_name_char(c)).unwrap_or(rest.len());
         let (word, tail) = rest.split_at(end);
-        let is_article = word == "A" && [" message ", " promise ", " link "].iter().any(|noun| tail.starts_with(noun));
+        let is_article = word == "A" && tail.split(' ').nth(1).is_some_and(|next| WORDS_AFTER_ARTICLE.contains(&next));
         if !is_article && names.iter().any(|n| n == word) {
             render_process_name(word).render_to(&mut out);
         } else {
@@ -286,6 +291,14 @@ mod tests {
         assert_eq!(of(&["A"]), "A");
         assert_eq!(of(&["A", "B"]), "A and B");
         assert_eq!(of(&["A", "B", "C"]), "A, B and C");
+    }
+
+    #[test]
+    fn the_article_is_not_styled_as_the_server_a() {
+        let styled = |text: &str| render_with_styled_names(text, &["A".to_owned()]).0.matches("<span").count();
+        assert_eq!(styled("A write was accepted, but a read at A misses it."), 1);
+        assert_eq!(styled("A writes 3."), 1);
+        assert_eq!(styled("A timer of B fires"), 0);
     }
 
     #[test]
