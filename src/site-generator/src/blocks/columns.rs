@@ -82,7 +82,8 @@ impl Layout {
             match fragment {
                 Fragment::Text(text) => pending_texts.push(text),
                 Fragment::Figure(figure) => {
-                    let (previous_row, this_row) = pending_texts.split_at(row_start(&pending_texts));
+                    let (previous_row, this_row) =
+                        pending_texts.split_at(row_start(&pending_texts, &figure, self.is_document));
                     self.close_row(previous_row);
                     self.open_row(&this_row.concat(), &figure);
                     pending_texts.clear();
@@ -121,13 +122,24 @@ fn row_end(texts: &[String]) -> usize {
     (start..texts.len()).find(|&index| texts[index].starts_with(SECTION_HEADING)).unwrap_or(texts.len())
 }
 
-/// Returns the index at which the next figure's row starts: the last heading, or else its challenge or prediction.
-fn row_start(texts: &[String]) -> usize {
+/// Returns the index at which a figure's row starts: its section's heading, or else its subheading, challenge or prediction.
+fn row_start(texts: &[String], figure: &str, is_document: bool) -> usize {
     let find_last = |tags: &[&str]| texts.iter().rposition(|text| tags.iter().any(|tag| text.starts_with(tag)));
-    find_last(&HEADINGS)
-        .or_else(|| find_last(&["<section class=\"challenge"]))
-        .or_else(|| find_last(&["<fieldset class=\"predict"]))
-        .unwrap_or(texts.len())
+    let Some(heading) = find_last(&HEADINGS) else {
+        return find_last(&["<section class=\"challenge"])
+            .or_else(|| find_last(&["<fieldset class=\"predict"]))
+            .unwrap_or(texts.len());
+    };
+    // A document's earlier subsections keep the page's width.
+    let belongs_to_row =
+        |text: &String| !refers_to_other_figure(text, figure) && (!is_document || !text.starts_with(HEADINGS[1]));
+    find_last(&[SECTION_HEADING]).filter(|&start| texts[start..heading].iter().all(belongs_to_row)).unwrap_or(heading)
+}
+
+/// Whether a text has a control, a link or a question for any figure but this one.
+fn refers_to_other_figure(text: &str, figure: &str) -> bool {
+    let mut ids = ["data-evidence=\"", "href=\"#lab="].into_iter().flat_map(|mark| text.split(mark).skip(1));
+    ids.any(|rest| !figure.contains(&format!(" id=\"{}\"", rest.split(['"', '&']).next().unwrap_or_default())))
 }
 
 fn text_column(text: &str, class: &str) -> String {
@@ -192,6 +204,14 @@ mod tests {
             "<div class=\"beside\"><div class=\"text\"><h2 >2</h2><p>c</p></div><fig2><div class=\"text is-after\"><p>d</p></div></div>",
         ];
         assert_eq!(page, expected.concat());
+    }
+
+    #[test]
+    fn a_sections_introduction_joins_its_own_lab_unless_it_controls_the_one_before() {
+        let page = |intro| arranged(&["LAB id=\"a\"", &format!("<h2 >2</h2>{intro}<h3 >x</h3>"), "LAB id=\"b\""]);
+        for (intro, first) in [("<p>", "<h2"), ("<a data-evidence=\"b\">", "<h2"), ("<a data-evidence=\"a\">", "<h3")] {
+            assert!(page(intro).contains(&format!("<div class=\"beside\"><div class=\"text\">{first}")), "{intro}");
+        }
     }
 
     #[test]
