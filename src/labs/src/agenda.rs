@@ -25,11 +25,11 @@ pub struct Track {
 /// A lesson in a [`Track`], in minutes from the moment at which people arrive.
 #[derive(Deserialize)]
 pub struct TimetableSlot {
-    lesson: String,
+    pub lesson: String,
     pub from: u64,
     pub minutes: u64,
     /// The anchors of the sections that are skipped.
-    skipped_anchors: Vec<String>,
+    pub skipped_anchors: Vec<String>,
     /// The repairs after it.
     repairs: Vec<RepairSlot>,
     /// The length of the break after those.

@@ -14,6 +14,8 @@ mod lesson_text;
 pub mod share_link;
 pub mod testing;
 pub mod toml_writer;
+pub mod turn;
+pub mod votes;
 
 pub use encoding::{
     DecodeError, EncodedChallenge, decode_action, decode_lab, decode_lesson_text, decode_run, decode_trusted_lab,

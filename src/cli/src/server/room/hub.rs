@@ -132,7 +132,7 @@ impl Hub {
             was_seated = Some(is_seated);
             let current = LastSeen { room_id: session.room_id(), version: session.participant_version() };
             if must_reply || has_seating_changed || poll.seen != Some(current) {
-                PollStep::Reply(to_json(&session.participant_view(is_seated)))
+                PollStep::Reply(to_json(&session.participant_view(poll.seat, is_seated)))
             } else {
                 PollStep::Wait
             }
@@ -140,13 +140,15 @@ impl Hub {
         self.long_poll(&self.participant_changes, poll.seen, next_step).await
     }
 
-    /// Returns the presenter's view once it differs from the one that the page has seen, batching rapid changes.
+    /// Returns the presenter's view once it differs from the one that the page has seen. Only a turn skips the batching.
     pub(super) async fn poll_presenter_view(&self, seen: Option<LastSeen<'_>>) -> String {
         let earliest_reply = self.clock.now() + limits::PRESENTER_POLL_DELAY;
         let next_step = |session: &mut Session, now, must_reply: bool| {
             session.refresh_attendance(now);
             match seen.filter(|seen| seen.room_id == session.room_id()) {
-                Some(_) if now < earliest_reply => PollStep::WaitUntil(earliest_reply),
+                Some(seen) if now < earliest_reply && !session.has_turn_since(seen.version) => {
+                    PollStep::WaitUntil(earliest_reply)
+                }
                 Some(seen) if seen.version == session.presenter_version() && !must_reply => {
                     session.next_attendance_change(now).map_or(PollStep::Wait, PollStep::WaitUntil)
                 }

@@ -54,3 +54,8 @@ pub(super) const RUNS: usize = 100;
 /// Keeps one participant from evicting everyone else's runs.
 pub(super) const RUNS_PER_SEAT: usize = 10;
 pub(super) const NAME_CHARS: usize = 24;
+
+// Joint runs
+
+/// The number of turns that may wait. Later ones would act on a cluster that their senders never saw.
+pub(super) const WAITING_TURNS: usize = 4;

@@ -2,15 +2,22 @@
 //!
 //! A GET is a [`Query`], a PUT is an [`Update`], and a POST is a [`Submission`].
 
-use serde::Deserialize;
+use serde::{Deserialize, Serialize};
 use serde_json::{Map, Value};
 
 use super::error::RoomError;
 use super::{limits, text};
 
 /// A browser's id in the room: 16 hex digits, which it picks at random.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
+#[serde(into = "String")]
 pub(super) struct SeatId(u64);
+
+impl From<SeatId> for String {
+    fn from(seat: SeatId) -> Self {
+        format!("{:016x}", seat.0)
+    }
+}
 
 impl SeatId {
     fn parse(text: &str) -> Result<Self, RoomError> {
@@ -109,10 +116,10 @@ impl Update {
             match name.as_str() {
                 "open" => update.opens_room = parse_flag(&name, &value)?,
                 "all" => update.raises_limits = Some(parse_flag(&name, &value)?),
-                "place" | "ask" | "said" | "run" => {
+                "place" | "ask" | "said" | "run" | "joint" => {
                     update.public_fields.insert(name, value);
                 }
-                "cue" | "screen" | "desk" => {
+                "cue" | "screen" | "desk" | "turns" => {
                     update.private_fields.insert(name, value);
                 }
                 _ => return Err(RoomError::malformed(format_args!("the room has no field `{name:.32}`"))),
@@ -127,8 +134,9 @@ impl Update {
         if field("ask").is_some_and(|json| Question::from_json(json).is_none()) {
             return Err(RoomError::malformed("`ask` needs an `id`, a `round`, and from 2 to 26 `choices`"));
         }
-        if let Some(run) = field("run") {
-            let code = run["code"].as_str().ok_or_else(|| RoomError::malformed("`run` needs a `code`"))?;
+        for (name, run) in ["run", "joint"].into_iter().filter_map(|name| Some((name, field(name)?))) {
+            let code =
+                run["code"].as_str().ok_or_else(|| RoomError::malformed(format_args!("`{name}` needs a `code`")))?;
             labs::decode_run(code).map_err(RoomError::InvalidRun)?;
         }
         Ok(())
@@ -160,6 +168,8 @@ impl Question {
 pub(super) enum Submission {
     Answer(Answer),
     PassedChallenge(PassedChallenge),
+    Turn(Turn),
+    RaisedHand(RaisedHand),
 }
 
 impl Submission {
@@ -169,6 +179,13 @@ impl Submission {
         let seat = SeatId::parse(seat.as_str().unwrap_or_default())?;
         if object.contains_key("done") {
             return Ok((seat, Self::PassedChallenge(PassedChallenge::from_json(object.into())?)));
+        }
+        if object.contains_key("acts") {
+            return Ok((seat, Self::Turn(Turn::from_json(object.into())?)));
+        }
+        if object.contains_key("hand") {
+            let hand = RaisedHand::deserialize(Value::from(object)).map_err(RoomError::malformed)?;
+            return Ok((seat, Self::RaisedHand(hand)));
         }
         if body.len() > limits::ANSWER_BYTES {
             return Err(RoomError::BodyTooLarge { bytes_max: limits::ANSWER_BYTES });
@@ -205,6 +222,36 @@ impl Answer {
         choices.sort_unstable();
         Ok(Self { question_id, round, choices })
     }
+}
+
+/// What a participant wants to do to the joint run.
+#[derive(Debug, Deserialize, Serialize)]
+#[serde(deny_unknown_fields)]
+pub(super) struct Turn {
+    /// Increases with each of a seat's turns, so that a repeated request is recognised.
+    #[serde(rename = "n")]
+    pub(super) number: u64,
+    /// The joint run's round that the participant saw.
+    pub(super) round: u64,
+    /// The actions, as [`labs::turn::decode`] reads them.
+    #[serde(rename = "acts")]
+    pub(super) codes: String,
+}
+
+impl Turn {
+    fn from_json(json: Value) -> Result<Self, RoomError> {
+        let turn = Self::deserialize(json).map_err(RoomError::malformed)?;
+        labs::turn::decode(&turn.codes).ok_or(RoomError::InvalidTurn)?;
+        Ok(turn)
+    }
+}
+
+/// A participant's offer to be the one who acts on a joint run.
+#[derive(Debug, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub(super) struct RaisedHand {
+    #[serde(rename = "hand")]
+    pub(super) joint_id: u64,
 }
 
 #[derive(Debug)]

@@ -1,6 +1,6 @@
 //! A workshop's room: the participants, their answers, and the state that the presenter shares with them.
 //!
-//! The room exists only in memory, and knows nothing about the course except how to decode a run. `README.md` describes
+//! The room exists only in memory, and knows nothing about the course except how to decode runs and actions. `README.md` describes
 //! the protocol and the modules.
 
 mod challenges;
@@ -19,6 +19,7 @@ mod session;
 #[cfg(test)]
 mod tests;
 mod text;
+mod turns;
 
 use std::sync::Arc;
 

@@ -15,6 +15,7 @@ use super::limits;
 use super::messages::{Answer, Question, SeatId, Submission, Update};
 use super::rate_limiter::RateLimiter;
 use super::seats::{Attendance, Seating, Seats};
+use super::turns::{JointFields, SeatStatus, TurnQueue};
 use crate::server::peer::Peer;
 
 #[derive(Debug, Default)]
@@ -34,6 +35,9 @@ pub(super) struct Session {
     /// Each seat's choices for the current question.
     answers: BTreeMap<SeatId, Vec<u8>>,
     challenges: ChallengeResults,
+    turn_queue: TurnQueue,
+    /// The `presenter_version` that has the latest turn.
+    latest_turn_version: u64,
     rate_limiter: RateLimiter,
 }
 
@@ -47,6 +51,9 @@ pub(super) struct ParticipantView<'a> {
     public_fields: &'a Fields,
     #[serde(rename = "unseated", skip_serializing_if = "std::ops::Not::not")]
     is_unseated: bool,
+    /// The seat's part in the joint run.
+    #[serde(rename = "you", skip_serializing_if = "Option::is_none")]
+    seat_status: Option<SeatStatus<'a>>,
 }
 
 #[derive(Debug, Serialize)]
@@ -72,6 +79,12 @@ pub(super) struct PresenterView<'a> {
     passed_challenges: Vec<ChallengeRow<'a>>,
     #[serde(rename = "crowded")]
     crowded_addresses: &'a [IpAddr],
+    #[serde(flatten)]
+    turn_queue: &'a TurnQueue,
+}
+
+fn joint_fields<'a>(public: &'a Fields, private: &'a Fields) -> JointFields<'a> {
+    JointFields { run: public.get("joint"), turns: private.get("turns") }
 }
 
 impl Session {
@@ -81,11 +94,15 @@ impl Session {
 
     pub(super) fn update(&mut self, update: Update, now: Duration) {
         let previous_question = self.question();
-        let has_public_change = self.public_fields.update(update.public_fields);
+        // Each participant sees their own part of `turns`.
+        let has_turn_change =
+            update.private_fields.get("turns").is_some_and(|turns| turns != self.private_fields.get("turns"));
+        let has_public_change = self.public_fields.update(update.public_fields) || has_turn_change;
         let has_private_change = self.private_fields.update(update.private_fields);
         if self.question() != previous_question {
             self.answers.clear();
         }
+        self.turn_queue.prune(joint_fields(&self.public_fields, &self.private_fields));
 
         let has_limit_change = update.raises_limits.is_some_and(|raises| raises != self.has_raised_limits);
         if has_limit_change {
@@ -109,6 +126,7 @@ impl Session {
         if let Seating::Seated { evicted: Some(evicted) } = seating {
             self.answers.remove(&evicted);
             self.challenges.remove_seat(evicted);
+            self.turn_queue.remove_seat(evicted);
             self.presenter_version += 1;
         }
         self.refresh_attendance(now);
@@ -133,12 +151,20 @@ impl Session {
         if !self.check_in(seat, peer, None, now) {
             return Err(RoomError::NoSeat);
         }
+        let joint = joint_fields(&self.public_fields, &self.private_fields);
+        let is_for_joint_run = matches!(submission, Submission::Turn(_) | Submission::RaisedHand(_));
         let has_changed = match submission {
             Submission::Answer(answer) => self.record_answer(seat, answer)?,
             Submission::PassedChallenge(passed) => self.challenges.record(seat, passed)?,
+            Submission::Turn(turn) => self.turn_queue.add_turn(seat, turn, joint)?,
+            Submission::RaisedHand(hand) => self.turn_queue.add_hand(seat, &hand, joint)?,
         };
         if has_changed {
             self.presenter_version += 1;
+        }
+        if has_changed && is_for_joint_run {
+            self.participant_version += 1;
+            self.latest_turn_version = self.presenter_version;
         }
         Ok(())
     }
@@ -168,6 +194,11 @@ impl Session {
         self.presenter_version
     }
 
+    /// Whether a turn or a raised hand has arrived since this version of the presenter's view.
+    pub(super) fn has_turn_since(&self, version: u64) -> bool {
+        self.latest_turn_version > version
+    }
+
     /// Returns the factor for per-address limits.
     pub(super) fn limit_multiplier(&self) -> u32 {
         if self.has_raised_limits { limits::RAISED_MULTIPLIER } else { 1 }
@@ -181,12 +212,14 @@ impl Session {
         self.challenges.run_code(run_id)
     }
 
-    pub(super) fn participant_view(&self, is_seated: bool) -> ParticipantView<'_> {
+    pub(super) fn participant_view(&self, seat: Option<SeatId>, is_seated: bool) -> ParticipantView<'_> {
+        let joint = joint_fields(&self.public_fields, &self.private_fields);
         ParticipantView {
             room_id: &self.room_id,
             version: self.participant_version,
             public_fields: &self.public_fields,
             is_unseated: !is_seated,
+            seat_status: seat.and_then(|seat| self.turn_queue.status_of(seat, joint)),
         }
     }
 
@@ -204,6 +237,7 @@ impl Session {
             answered_seat_count: self.answers.len(),
             passed_challenges: self.challenges.rows(),
             crowded_addresses: &attendance.crowded_addresses,
+            turn_queue: &self.turn_queue,
         }
     }
 

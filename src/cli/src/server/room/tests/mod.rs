@@ -6,6 +6,7 @@ mod limits;
 mod long_polling;
 mod presenter;
 mod seats;
+mod turns;
 
 use std::net::IpAddr;
 use std::path::Path;
