@@ -4,7 +4,8 @@ import { join } from 'node:path';
 import { after, before, test } from 'node:test';
 import { launch, until, visit } from '../browser/lib/browser.js';
 import { mountAll } from '../browser/lib/plate.js';
-import { behindRouter, ownAddress, present, says } from '../browser/lib/room.js';
+import { startRehearsal } from '../browser/lib/rehearsal.js';
+import { behindRouter, button, ownAddress, present, says } from '../browser/lib/room.js';
 import { startCourse, teach } from './own-course.js';
 import { files, packaged } from './packaged.js';
 
@@ -23,6 +24,29 @@ async function firstHit(page, words) {
 }
 
 test('the tutorial leads to a course that is taught to two participants', (t) => teach(startCourse(t, program), browser));
+
+test('a host’s own track is rehearsed: polls bring their facts, and skipped labs stay away', async (t) => {
+  const fence = (kind, text) => `\`\`\`${kind}\n${text}\n\`\`\``;
+  const lab = (id) => fence('lab', `id = "${id}"\ntitle = "Lab ${id}"\ncaption = "A standby."\nprotocol = "primary_backup"\nnodes = ["P", "Q", "W"]\nclients = 1\nuntil = "5s"`);
+  const prose = 'The team writes down what it saw, before it goes on to the next step in the list.\n\n'.repeat(6);
+  const facts = 'Two timers matter.\n\n- A copy every 2 s\n- A check every 700 ms\n\n| Site | Delay |\n|---|---|\n| West | 40 ms |\n\n![Both sites](sites.svg)';
+  const question = fence('predict', 'id = "q"\nquestion = "Which timer runs out first?"\nchoices = ["The copy.", "The check.", "Both.", "Neither.", "It depends."]\nanswer = "b"\nlab = "three"\nat = "3s"\nbecause = "It is shorter."');
+  const course = startCourse(t, program);
+  course.write('course.toml', 'title = "Ours"\nlessons = ["our-database"]\n[[track]]\ntitle = "Short"\nlessons = ["our-database"]\nwithout = ["our-database#second"]');
+  course.write('lessons/sites.svg', '<svg xmlns="http://www.w3.org/2000/svg" width="300" height="80"><circle cx="40" cy="40" r="30"/></svg>');
+  course.write(LESSON, ['# Ferries', '## First', lab('one'), prose, '## Second', lab('two'), prose, '## Story', prose, '## Third', 'Now the timers.', '### Timers', facts, question, lab('three'), '## Last', 'That is all.'].join('\n\n'));
+  const { desk, projector, page, rehearse } = await startRehearsal(browser, await course.serve());
+  await rehearse('track-1');
+
+  await button(desk, 'Back').click();
+  await button(desk, 'Ask everyone').click();
+  for (const window of [projector, page]) {
+    await says(window.locator('.room-setting li'), 'every 700 ms');
+    await says(window.locator('.room-setting td'), '40 ms');
+    await until('the picture', () => window.locator('.room-setting img').evaluate((picture) => picture.naturalWidth), Boolean);
+  }
+  for (const window of [desk, page]) await window.context().close();
+});
 
 test('a page follows each save, and shows all errors over the last good version', async (t) => {
   const course = startCourse(t, program);

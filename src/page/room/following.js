@@ -40,14 +40,14 @@ export const following = stopped => {
     // All of a lab belongs to the room's place, though a phone may not show it at once.
     const { top: now, height } = anchor.getBoundingClientRect();
     const away = now - top > NUDGE || top - now > NUDGE + (anchor.matches('.plate') ? height / 2 : 0);
-    if (away && (touched || Date.now() - moved > SETTLES_MS)) stop();
+    if (away && !anchor.matches('.is-joint') && (touched || Date.now() - moved > SETTLES_MS)) stop();
   }, { passive: true });
   // A finger that only scrolls over a lab sends no click.
   for (const name of ['click', 'input', 'keydown', 'contextmenu', 'pointerup']) {
     addEventListener(name, event => {
       const { target, isTrusted } = event;
       if (!isTrusted || !(target instanceof Element) || (event instanceof KeyboardEvent && ['Tab', 'Shift'].includes(event.key))) return;
-      if (target.closest(name === 'click' ? '.plate, [data-evidence], a[href]' : '.plate')) stop();
+      if (!target.closest('.is-joint') && target.closest(name === 'click' ? '.plate, [data-evidence], a[href]' : '.plate')) stop();
     }, true);
   }
   addEventListener('pageshow', ({ persisted }) => { if (persisted) stop(); });

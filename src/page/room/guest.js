@@ -1,6 +1,7 @@
 // @ts-check
 // A reader's page while a room is open: one line under the bar says where the room is, and whether this page goes along.
 import { following } from './following.js';
+import { jointParticipant } from './joint-participant.js';
 import { button, make, one, put, ring, styled } from './marks.js';
 import { attendAll, offered, tell } from './passed.js';
 import { question } from './question.js';
@@ -48,6 +49,8 @@ const line = make('div', { class: 'room-line', role: 'group', 'aria-label': 'The
 const follower = following(() => { wake(); draw(); });
 const asked = question(() => draw(), () => { opened = ''; follower.stop(); draw(); });
 
+const joint = jointParticipant(() => follower.stop());
+
 const peeks = () => opened === room?.ask?.id;
 
 /** @param {boolean} shown */
@@ -65,6 +68,7 @@ const words = () => {
   if (standing === 'closed') return [bold('The room has closed.'), ' What you did is still here.'];
   if (standing === 'quiet') return [bold('The room has gone quiet.'), ' Your page goes on by itself.'];
   if (room?.ask && !follower.is() && !peeks()) return [bold(room.said ? 'The answers are in.' : 'Question for everyone')];
+  if (room?.joint && !follower.is()) return [bold('The room is cutting one cluster.')];
   if (room?.run && !follower.is() && room.run.page !== page) return [bold('The presenter has sent a run.'), ' Follow to see it.'];
   if (room?.unseated) return [bold('The room can’t count this page.'), ' Tell the presenter.'];
   const where = room?.place && `“${room.place.title}”`;
@@ -75,12 +79,13 @@ const words = () => {
 };
 
 /** A follower is where the room is; a run that was sent takes it to its lab, until the room moves. @param {Room} room */
-const go = ({ place, run, ask, said }) => {
+const go = ({ place, run, ask, said, joint }) => {
   const from = place ? `${place.page}#${place.anchor}` : '';
   if (run && run.sent !== detour.get().sent) detour.set({ sent: run.sent, from });
   // A page that loads would take the question from under the reader's finger.
   if (ask && !said) return;
-  if (run && detour.get().from === from) follower.go(run.page, run.plate);
+  if (joint) follower.go(joint.page, joint.plate);
+  else if (run && detour.get().from === from) follower.go(run.page, run.plate);
   else if (place) follower.go(place.page, place.anchor);
 };
 
@@ -91,11 +96,15 @@ const draw = () => {
   answer.hidden = !open?.ask || follower.is() || peeks();
   answer.textContent = open?.said ? 'See them' : asked.answered() ? 'Change answer' : 'Answer';
   share.hidden = !open || Boolean(open.ask) || hasSeenOffer || !offered();
-  act.textContent = standing === 'closed' ? 'Hide' : follower.is() ? 'Stop following' : 'Follow';
+  act.textContent = standing === 'closed' ? 'Hide' : follower.is() ? 'Stop following' : open?.joint ? 'Join in' : 'Follow';
+  act.classList.toggle('is-main', Boolean(open?.joint) && !follower.is());
   act.classList.toggle('is-quiet', standing === 'closed' || follower.is());
   asked.show(open, standing === 'quiet', follower.is() || peeks());
   if (open?.run) receive(open.run, follower.is());
-  if (open) go(open);
+  // The page first goes to the lab, so that it stays there afterwards.
+  if (open?.joint) go(open);
+  joint.show(open, standing === 'quiet', follower.is());
+  if (open && !open.joint) go(open);
 };
 
 const hasLeft = () => window.name === 'cutset-room' || (standing === 'closed' && Date.now() - closedAt > LINGERS_MS);

@@ -20,20 +20,21 @@ export const becomes = (element, selector) => new Promise(done => {
   if (element.matches(selector)) done(); else observer.observe(element, { attributes: true });
 });
 
-/** The end of its text pushes a lab up. This brings it back, as far as the heading can stay in sight. @param {Element} heading */
-const showLabBeside = heading => {
-  const pair = heading.closest('.beside');
-  const lab = pair?.querySelector(':scope > .place');
-  if (!pair || !lab || lab.getBoundingClientRect().left < heading.getBoundingClientRect().right) return;
-  const hidden = parseFloat(getComputedStyle(lab).top) + lab.clientHeight - pair.getBoundingClientRect().bottom;
-  const spare = innerHeight * 0.8 - heading.getBoundingClientRect().bottom;
-  if (hidden > 1 && spare > 0) scrollBy({ top: -Math.min(hidden, spare), behavior: 'instant' });
+/** The end of its text would push a lab up, so the text gets as long as the lab needs. @param {Element} heading */
+const makeRoomForLab = heading => {
+  const row = heading.closest('.beside');
+  const lab = row?.querySelector(':scope > .place');
+  if (!row || !lab || lab.getBoundingClientRect().left < heading.getBoundingClientRect().right) return;
+  const text = all(':scope > .text', row).findLast(one => one.offsetHeight > 0);
+  if (!text) return;
+  const missing = innerHeight - (text.getBoundingClientRect().bottom - heading.getBoundingClientRect().top);
+  if (missing > 0) text.style.minHeight = `${text.offsetHeight + missing}px`;
 };
 
 /** Brings a place of the page to the top. @param {Element} place */
 export const goTo = place => {
+  if (place.matches('h2')) makeRoomForLab(place);
   place.scrollIntoView({ behavior: 'instant' });
-  if (place.matches('h2')) showLabBeside(place);
 };
 
 /** Waits for a lab that is in sight. Says whether it lives. @param {HTMLElement} plate */
@@ -48,12 +49,29 @@ export const runOf = async plate => /[&;]run=([\w-]+)/.exec((await glue()).run_l
 /** What tells a live lab's run from others, whatever its moment; empty for the lesson's own. @param {HTMLElement} plate */
 export const changesOf = async plate => (await glue()).run_changes(plate);
 
-/** The labs' code with the chunk that works their controls. @returns {Promise<{ describe_controls(plate: HTMLElement): string, press_control(plate: HTMLElement, nth: number): void }>} */
-const remote = async () => {
+/** The labs' code with one more chunk. @param {string} chunk */
+const withChunk = async chunk => {
   const script = /** @type {HTMLScriptElement} */ (one('script[data-boot]'));
   const boot = await import(script.src);
-  return boot.loadChunks('remote');
+  return boot.loadChunks(chunk);
 };
+
+/** @returns {Promise<{ describe_controls(plate: HTMLElement): string, press_control(plate: HTMLElement, nth: number): void }>} */
+const remote = () => withChunk('remote');
+
+/**
+ * @typedef {object} JointCode `viz::live::joint` describes these.
+ * @property {(plate: HTMLElement) => number} start_joint_run
+ * @property {(plate: HTMLElement, since: number, faults: number) => string} lead_joint_run
+ * @property {(plate: HTMLElement, acts: string) => string | undefined} take_turn
+ * @property {(plate: HTMLElement, how: string) => void} revert_joint_run
+ * @property {(plate: HTMLElement, send: (act: string) => void) => void} join_joint_run
+ * @property {(plate: HTMLElement, code: string, plays: boolean, slowdown: number) => boolean} follow_joint_run
+ * @property {(plate: HTMLElement) => void} leave_joint_run
+ */
+
+/** @returns {Promise<Glue & JointCode>} */
+export const jointCode = () => withChunk('joint');
 
 /** A live lab's controls, for the presenter. There are none while their code can't be fetched. @param {HTMLElement} plate */
 export const describeControls = async plate => {

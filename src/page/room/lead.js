@@ -47,9 +47,14 @@ export const hasScreen = () => Boolean(lead.screen.id) && (!lead.screen.closed |
 /** The address that the room is given. */
 export const way = () => lead.ways?.find(({ address }) => address === lead.desk.way) ?? lead.ways?.[0];
 
+/** The joint run, for as long as the desk wants it. It stands still while the projector has no window. */
+const jointRun = () => {
+  const { joint, closed } = lead.screen;
+  return joint && joint.id === lead.desk.handover?.id ? { ...joint, plays: joint.plays && !closed } : null;
+};
 const publicOf = {
-  desk: () => ({ desk: lead.desk, ask: lead.desk.ask ?? null, said: lead.desk.said ?? null, run: lead.desk.run ?? null }),
-  screen: () => ({ screen: lead.screen, place: lead.screen.place ?? null }),
+  desk: () => ({ desk: lead.desk, ask: lead.desk.ask ?? null, said: lead.desk.said ?? null, run: lead.desk.run ?? null, ...!lead.desk.handover && { joint: null } }),
+  screen: () => ({ screen: lead.screen, place: lead.screen.place ?? null, joint: jointRun(), turns: lead.screen.turns ?? null }),
 };
 const RECORDS = /** @type {const} */ (['desk', 'screen']);
 const sending = { desk: false, screen: false };
@@ -63,6 +68,7 @@ const publish = async name => {
     const { status } = await request('PUT', { key: lead.key, body: publicOf[name]() });
     // The server takes no run that is too long, or that it can't read.
     if (name === 'desk' && (status === 413 || status === 422) && lead.desk.run) decide({ run: undefined });
+    else if (name === 'screen' && (status === 413 || status === 422) && lead.desk.handover) decide({ handover: undefined });
     else if (status === 0) setTimeout(catchUp, COURTESY_MS);
   }
   sending[name] = false;
@@ -151,7 +157,7 @@ export const open = async (key = lead.key) => {
 
 /** Closes the room, and clears the desk for the next one. Says whether the server has done so. */
 export const close = async () => {
-  decide({ ...UNASKED, run: undefined, invites: undefined, time: undefined });
+  decide({ ...UNASKED, run: undefined, handover: undefined, invites: undefined, time: undefined });
   return (await asLeader('DELETE')).status === 204;
 };
 

@@ -50,7 +50,7 @@ export const styled = name => new Promise(done => {
   document.head.append(link);
 });
 
-const TAGS = /** @type {const} */ (['em', 'code', 'sub', 'strong']);
+const TAGS = /** @type {const} */ (['em', 'code', 'sub', 'sup', 'strong', 'p', 'pre', 'ul', 'ol', 'li', 'table', 'thead', 'tbody', 'tr', 'th', 'td']);
 
 /** Loads a picture only from this site. @param {import('./state.js').Picture} picture @returns {Child} */
 const image = picture => {
@@ -122,4 +122,4 @@ export const qr = (rows, label) => {
 };
 
 /** What the lesson says just before a question. @param {import('./state.js').Ask} ask */
-export const settingOf = ({ setting = [] }) => make('p', { class: 'room-setting' }, ...written(setting));
+export const settingOf = ({ setting = [] }) => make('div', { class: 'room-setting' }, ...written(setting));

@@ -35,17 +35,23 @@ const invitation = () => {
 const question = ask => make('div', { class: 'room-posed' },
   make('h1', {}, ask.again ? 'Talk to your neighbour, then answer again' : 'Question for everyone'),
   settingOf(ask),
-  make('p', { class: 'room-question' }, ...written(ask.question)),
-  make('ol', {}, ...ask.options.map((option, nth) => make('li', {}, make('b', {}, letter(nth)), make('span', {}, ...written(option))))),
-  make('p', {}, `${lead.view?.answered ?? 0} of ${Math.max(sum(lead.view?.here ?? []), lead.view?.answered ?? 0)} have answered`));
+  make('div', {},
+    make('p', { class: 'room-question' }, ...written(ask.question)),
+    make('ol', { class: 'room-options' }, ...ask.options.map((option, nth) => make('li', {}, make('b', {}, letter(nth)), make('span', {}, ...written(option))))),
+    make('p', { class: 'room-answered' }, `${lead.view?.answered ?? 0} of ${Math.max(sum(lead.view?.here ?? []), lead.view?.answered ?? 0)} have answered`)));
 
-/** Hides what its styles mark as dispensable, then makes type smaller, until all is on the screen. @param {HTMLElement} box */
+/** The classes that hide what is dispensable, each with the least type size, in percent, that is tried before the next. */
+const FITS = /** @type {const} */ ([['', 84], ['is-brief', 68], ['is-brief is-clipped', 50]]);
+
+/** Makes type smaller, and hides what its styles mark as dispensable, until all is on the screen. @param {HTMLElement} box */
 export const fit = box => {
-  const overflows = () => box.scrollHeight > box.clientHeight + 1;
-  box.style.setProperty('--fit', '1');
-  box.classList.remove('is-brief');
-  box.classList.toggle('is-brief', overflows());
-  for (let size = 96; size >= 50 && overflows(); size -= 4) box.style.setProperty('--fit', String(size / 100));
+  for (const [classes, least] of FITS) {
+    for (const name of ['is-brief', 'is-clipped']) box.classList.toggle(name, classes.includes(name));
+    for (let size = 100; size >= least; size -= 4) {
+      box.style.setProperty('--fit', String(size / 100));
+      if (box.scrollHeight <= box.clientHeight + 1) return;
+    }
+  }
 };
 
 export const draw = () => {
@@ -62,3 +68,4 @@ export const draw = () => {
   document.documentElement.classList.toggle('has-corner', !corner.hidden);
 };
 addEventListener('resize', draw);
+sheet.addEventListener('load', () => fit(sheet), { capture: true });   // a picture has arrived

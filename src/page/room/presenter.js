@@ -43,7 +43,7 @@ const withoutNulls = (_, value) => value ?? undefined;
 /** The variants of `Request` in `client.rs`. @type {Record<string, (request: any) => unknown>} */
 const requests = {
   setDesk({ desk, order }) {
-    const whole = { ...UNASKED, run: undefined, ...desk };
+    const whole = { ...UNASKED, run: undefined, handover: undefined, ...desk };
     if (order) cue(order, whole); else decide(whole);
   },
   setScreen: ({ closed, lesson, section, place }) => report({ closed, lesson, section, place }),

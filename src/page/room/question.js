@@ -1,6 +1,6 @@
 // @ts-check
 // The room's question on a reader's page. It stands alone, so that no lab gives it away; a tap is an answer.
-import { all, button, explanation, letter, make, outcome, put, settingOf, tally, written } from './marks.js';
+import { all, button, counted, explanation, letter, make, outcome, put, settingOf, tally, written } from './marks.js';
 import { keep, messenger, seat, seatingIn } from './seat.js';
 
 /** @typedef {import('./state.js').Room} Room */
@@ -29,10 +29,21 @@ export const question = (changed, dismissed) => {
   const [body, status] = [make('div'), make('p', { class: 'room-fate', role: 'status' })];
   const title = make('h1', { tabindex: '-1' });
   const second = button('Two at this screen? Add the other answer', () => { pair = !pair; choose(); draw(); }, 'is-quiet');
+  const more = button('', () => all('.choices', body)[0]?.scrollIntoView({ block: 'end', behavior: 'instant' }), 'room-more');
   const sheet = make('main', { class: 'room-ask', hidden: '' },
-    make('div', {}, title, body, status, make('div', { class: 'room-do' }, second, button('Back to the page', dismissed, 'is-quiet'))));
+    make('div', {}, title, body, status, make('div', { class: 'room-do' }, second, button('Back to the page', dismissed, 'is-quiet'))), more);
   sheet.addEventListener('keydown', ({ key }) => { if (key === 'Escape') dismissed(); });
   document.body.append(sheet);
+  /** Says how many choices are below the screen's edge, or under the button that says so. */
+  const pointBelow = () => {
+    const bottoms = all('li', all('.choices', body)[0] ?? make('ul')).map(choice => choice.getBoundingClientRect().bottom);
+    more.hidden = bottoms.every(bottom => bottom <= sheet.getBoundingClientRect().bottom + 1);
+    const hidden = bottoms.filter(bottom => bottom > more.getBoundingClientRect().top + more.offsetHeight / 4);
+    more.textContent = `${counted(hidden.length, 'more choice', 'more choices')} below`;
+  };
+  sheet.addEventListener('scroll', pointBelow, { passive: true });
+  const sizes = new ResizeObserver(pointBelow);
+  for (const part of [sheet, body]) sizes.observe(part);
   const post = messenger(changed);
   /** @type {Room | undefined} */
   let room;
@@ -84,6 +95,8 @@ export const question = (changed, dismissed) => {
       if (said) body.before(status); else body.after(status);
       status.classList.toggle('is-said', Boolean(said));
       drawn = state;
+      if (!pair) sheet.scrollTop = 0;
+      pointBelow();
       if (had) title.focus();
     }
     const fate = post.fate() === 'waits' && quiet ? 'No connection. Your answer is kept, and sent when the room is back.' : FATES[post.fate()];

@@ -38,7 +38,7 @@ const switchOf = plate => {
   // A reader who has no run of their own to lose takes over the presenter's by changing it.
   const adopt = async () => {
     const { mine, isChanged, asSent } = stored.get()[plate.id];
-    if (mine === undefined || isChanged || !plate.matches('[data-complete]') || await changesOf(plate) === asSent) return;
+    if (mine === undefined || isChanged || !plate.matches('[data-complete]:not(.is-joint)') || await changesOf(plate) === asSent) return;
     note(plate.id, { mine: undefined });
     draw();
   };
@@ -66,7 +66,8 @@ const switchOf = plate => {
   }).catch(console.error);
   const sides = [button('The presenter’s run', () => turn(true)), button('Mine', () => turn(false))];
   const says = make('span', { role: 'status' });
-  const row = make('div', { class: 'room-runs' }, make('span', { class: 'group', role: 'group', 'aria-label': 'Whose run' }, ...sides), says);
+  const link = make('button', { type: 'button', class: 'btn', 'data-do': 'share' }, 'Get a link');
+  const row = make('div', { class: 'room-runs' }, make('span', { class: 'group', role: 'group', 'aria-label': 'Whose run' }, ...sides), link, says);
   plate.querySelector('.plate-head')?.after(row);
   draw();
   dispatchEvent(new Event('resize'));   // the lab sees how much room it has left
@@ -94,3 +95,12 @@ export const receive = (run, follows) => {
   note(run.plate, { opened: run.sent });
   own?.turn(true);
 };
+
+/** Sets the reader's own run aside, and shows this one. @param {Run} run */
+export const showInstead = async run => {
+  note(run.plate, { theirs: run.code, sent: run.sent });
+  await switchFor(run.plate)?.turn(true);
+};
+
+/** Notes what the presenter's run in a lab has become. @param {string} id @param {string} code @param {string} changes */
+export const keepShown = (id, code, changes) => note(id, { theirs: code, asSent: changes });

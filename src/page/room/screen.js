@@ -1,10 +1,12 @@
 // @ts-check
 // The projector's window: it does what the presenter cues, and says what it shows.
+import { leadJointRun, revertJointRun } from './joint-author.js';
 import { becomes, describeControls, goTo, lives, openAtStart, plateOf, pressControl, restart, revisit, runOf } from './labs.js';
 import { UNASKED, channel, decide, hasRoom, lead, onChange, report } from './lead.js';
 import { all, explanation, make, outcome, put, styled, tally, written } from './marks.js';
 import { draw, fit } from './overlays.js';
 import { addressOf, kept, page, token } from './state.js';
+import { followPlan, sectionOf, uncover } from './track.js';
 
 const NAME = 'cutset-room';
 const LOOKS_MS = 250;
@@ -14,6 +16,7 @@ const ALONE_MS = 8_000;
 const root = document.documentElement;
 const dressed = styled('room.css');
 const { lesson } = document.body.dataset;
+root.classList.add('is-presented');
 const headings = all('main > h2[id], main > .beside h2[id]');
 /**
  * This window's name; the last cue that it began and the last that it finished; where a reset takes it back to; whether a
@@ -27,7 +30,7 @@ note({ id: self.get().id || token() });
 
 /** The section that the presenter went to, and where the page came to rest. @type {{ id: string, y: number } | undefined} */
 let asked;
-/** Where the room was when the presenter began to experiment with a lab. @type {{ id: string, anchor: string, plate: HTMLElement } | undefined} */
+/** Where the room was when a lab filled the screen for an experiment, an answer or a joint run. @type {{ id: string, anchor: string, plate: HTMLElement } | undefined} */
 let tried;
 /** The cue for which this window is on its way to another page. */
 let bound = 0;
@@ -38,10 +41,9 @@ let resets = false;
 const section = () => {
   const plate = filling();
   if (tried && plate === tried.plate) return tried.id;
-  // A course's first lab comes before the heading of its section, in the same row.
-  if (plate) return (headings.findLast(heading => heading.compareDocumentPosition(plate) & Node.DOCUMENT_POSITION_FOLLOWING) ?? headings.find(heading => plate.closest('.place')?.parentElement?.contains(heading)))?.id ?? 'text';
+  if (plate) return sectionOf(plate);
   if (asked?.y === scrollY) return asked.id;
-  return headings.findLast(heading => heading.getBoundingClientRect().top < innerHeight / 2)?.id ?? 'text';
+  return headings.findLast(heading => heading.offsetHeight > 0 && heading.getBoundingClientRect().top < innerHeight / 2)?.id ?? 'text';
 };
 const filling = () => all('.plate.is-filling, .plate:fullscreen')[0];
 
@@ -81,10 +83,11 @@ const look = async () => {
   const controls = plate && code && lesson ? await describeControls(plate) : undefined;
   if (leaves || resets || window.name !== NAME) return;
   const { id, did } = self.get();
+  const authored = leadJointRun(stay);
   const ms = Math.floor(Number(plate?.querySelector('[data-clock]')?.getAttribute('data-us')) / 1_000);
   const plays = Boolean(plate?.querySelector('.is-play.is-on'));
   const now = {
-    id, did, lesson, section: section(), large: root.classList.contains('is-projector'),
+    id, did, lesson, section: section(), large: root.classList.contains('is-projector'), ...authored,
     place: lesson || page === 'playground/' ? placeOf(section()) : undefined,
     lab: plate && controls ? { plate: plate.id, name: plate.querySelector('.plate-no')?.textContent ?? '', code, ms, plays, ...controls } : undefined,
   };
@@ -115,6 +118,7 @@ const stage = (plate, beside) => {
   unfill();
   wasFilled = false;
   enlarge(true);
+  uncover(plate);
   goTo(plate);
   aside = plate.appendChild(beside);
   plate.dispatchEvent(new Event('fill', { bubbles: true }));
@@ -137,6 +141,7 @@ const reveal = async id => {
   const form = all('.predict').find(one => one.id === id);
   const plate = form && plateOf(form.dataset.evidence ?? '');
   if (!form || !plate) return;
+  tried = { id: sectionOf(form), anchor: plate.id, plate };
   stage(plate, answers);
   drawAnswers();
   const us = form.dataset.asks;
@@ -173,15 +178,23 @@ const reset = () => {
 const visit = id => {
   const place = document.getElementById(id);
   if (!place) return false;
+  uncover(place);
   goTo(place);
   if (place.matches('.plate')) place.dispatchEvent(new Event('fill', { bubbles: true })); else asked = { id, y: scrollY };
   return true;
+};
+
+/** Has a lab fill the screen, while the room stays in its section. @param {HTMLElement} plate */
+const stay = plate => {
+  tried = { id: section(), anchor: placeOf(section()).anchor, plate };
+  visit(plate.id);
 };
 
 /** @param {import('./state.js').Order} order */
 const carryOut = async order => {
   if (order.act === 'projector') return enlarge(order.on);
   if (order.act === 'reset') return reset();
+  if (order.act === 'revert') return revertJointRun(order.how);
   if (order.act === 'play') return all('[data-do="play"]', inSight() ?? make('div'))[0]?.click();
   if (order.act === 'scroll') {
     // The first press only leads back to the text.
@@ -190,8 +203,7 @@ const carryOut = async order => {
   if (order.act === 'press') {
     const plate = plateOf(order.plate);
     if (!plate) return;
-    tried = { id: section(), anchor: placeOf(section()).anchor, plate };
-    visit(plate.id);
+    stay(plate);
     return await lives(plate) && pressControl(plate, order.nth);
   }
   tried = undefined;
@@ -207,6 +219,8 @@ const carryOut = async order => {
   const hash = addressOf(order.address)?.hash ?? '';
   unfill();
   if (visit(decodeURIComponent(hash.slice(1)) || 'text') || !hash.startsWith('#lab=')) return;
+  const plate = plateOf(/^#lab=([^&]+)/.exec(hash)?.[1] ?? '');
+  if (plate) uncover(plate);
   // A moment that was opened before is opened again only from another address.
   location.replace(`${hash}&shown=${self.get().began}`);
 };
@@ -223,6 +237,7 @@ const obey = async () => {
     return;
   }
   note({ began: cue.id });
+  await dressed;
   await carryOut(cue);
   if (self.get().began === cue.id && !resets) note({ did: cue.id });
   look();
@@ -262,11 +277,26 @@ export const begin = () => {
   note({ read: false });
 };
 
+/** The page without the skipped sections is shorter, but the room stays where it is. */
+const followTrack = () => {
+  const here = document.getElementById(section());
+  const isAtTop = scrollY === 0;
+  if (!followPlan(lead.desk.plan?.[lesson ?? '']) || !here || isAtTop) return;
+  uncover(here);
+  if (!filling()) visit(here.id);
+};
+
+/** What the last look knew of the joint run's queue and of the presenter's decision. */
+let known = '';
 const update = () => {
+  dressed.then(followTrack);
   if (hasRoom() && !self.get().large) { note({ large: true }); enlarge(true); }
   if (answers.isConnected) drawAnswers();
   dressed.then(draw);
   obey();
+  const joint = JSON.stringify([lead.view?.waiting, lead.desk.handover]);
+  if (joint !== known) look();
+  known = joint;
 };
 onChange(update);
 if (self.get().back && !resets) {

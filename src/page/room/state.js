@@ -2,12 +2,27 @@
 // What a room's pages tell each other, and where a page keeps it. `src/cli/src/server/room/README.md` has the protocol.
 
 /** @typedef {{ path: string, alt: string, class: string }} Picture */
-/** @typedef {string | Picture | { tag: string, words: Words[] }} Words A lesson's text with its emphasis and pictures, and nothing else of HTML. */
+/** @typedef {string | Picture | { tag: string, words: Words[] }} Words A lesson's text with its emphasis, lists, tables and pictures, and nothing else of HTML. */
 /** @typedef {{ page: string, anchor: string, title: string }} Place */
 /** @typedef {{ id: string, round: number, again: boolean, choices: number, setting?: Words[], question: Words[], options: Words[][] }} Ask `id` is `LESSON/QUESTION`. */
 /** @typedef {{ id: string, counts: number[], before?: number[], answer?: number, because?: Words[] }} Said `answer` and `because` come once the run has shown it. */
 /** @typedef {{ sent: number, page: string, plate: string, code: string }} Run */
+/** @typedef {{ minutes: number, skipped: string[] }} LessonPlan What a track makes of a lesson. */
 /** @typedef {{ plate: string, faults: number, name?: string, run?: number, says?: string }} Done */
+
+/** @typedef {'room' | 'one' | 'nobody'} Access Who may act on a joint run. */
+/** @typedef {{ id: number, page: string, plate: string, open: Access, holder?: string }} Handover The presenter's decision to give a lab to the room. */
+/** @typedef {{ code: string, plays: boolean, slowdown: number, faultsLeft?: number, canUndo: boolean, isOver: boolean }} RunState */
+/** @typedef {{ n: number, refusal?: string }} Outcome What the projector made of a turn. */
+/** @typedef {{ holder?: string, last: Record<string, Outcome> }} Turns By seat. */
+/** @typedef {{ n: number, round: number, acts: string }} Turn */
+/** @typedef {{ holds: boolean, hand: number | null, ahead: number | null, last: Outcome | null }} SeatStatus */
+
+/**
+ * A joint run, as its author shows it. A turn counts only in the `round` in which it was made. `since` is the moment of the handover,
+ * and `lastTurn` the `n` of the last turn that was applied.
+ * @typedef {RunState & Omit<Handover, 'holder'> & { round: number, since: number, isHeld: boolean, lastTurn?: number }} Joint
+ */
 
 /**
  * @typedef {object} Room What everybody is told.
@@ -17,6 +32,8 @@
  * @property {Ask} [ask]
  * @property {Said} [said]
  * @property {Run} [run]
+ * @property {Joint} [joint]
+ * @property {SeatStatus} [you] This seat's part in the joint run.
  * @property {boolean} [unseated] This page has no seat, so nothing that it says counts.
  */
 
@@ -27,6 +44,7 @@
  * @property {number} [answered]
  * @property {Done[]} [done]
  * @property {string[]} [crowded]
+ * @property {(Turn & { seat: string })[]} [waiting]
  * @property {Desk} [desk]
  * @property {Screen} [screen]
  */
@@ -34,6 +52,7 @@
 /**
  * @typedef {{ act: 'open', address: string } | { act: 'reset' } | { act: 'play' } | { act: 'scroll', by: number }
  *   | { act: 'projector', on: boolean }
+ *   | { act: 'revert', how: string }
  *   | { act: 'press', page: string, plate: string, nth: number }
  *   | { act: 'reveal', page: string, question: string }
  *   | { act: 'show', page: string, plate: string, code: string, by: string, says: string }} Order
@@ -47,6 +66,9 @@
  * @property {number[]} [before] The answers before the discussion.
  * @property {Said} [said]
  * @property {Run} [run]
+ * @property {Handover} [handover]
+ * @property {number} [faults] How many faults a joint run allows; 0 for any number.
+ * @property {Record<string, LessonPlan>} [plan] The lessons of the chosen track.
  * @property {boolean} [invites] Whether the projector shows the address.
  * @property {string} [way] The address that it shows, of a machine that has several.
  * @property {string} [wifi]
@@ -64,6 +86,8 @@
  * @property {string} [section]
  * @property {Place} [place]
  * @property {{ plate: string, name: string, code: string, ms: number, plays: boolean }} [lab] With its controls, which only Rust reads.
+ * @property {Joint} [joint]
+ * @property {Turns} [turns]
  * @property {boolean} [large] Whether it is in projector mode.
  * @property {number} [did] The last cue that it has carried out to the end.
  */

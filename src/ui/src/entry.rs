@@ -13,7 +13,9 @@ use strum::VariantArray;
 use viz::dom::events::with_current_figure;
 use viz::figure::parts::Part;
 use viz::lab::sheet::Sheet;
+use viz::lab::state::LabState;
 use viz::live::chunks::{self, ControlsChunk, DetailsChunk, OpenMenu};
+use viz::live::joint::{self, JointChunk};
 use viz::live::mount::{mounted_state, mounted_states};
 use viz::live::{controls, frame};
 use viz::panels::{curves, drawings};
@@ -54,6 +56,7 @@ split_points! {
     files: fn(File) = file_viewer::open_file;
     presenter: fn(RoomClient) = presenter::mount;
     remote: &'static RemoteChunk = &remote::CHUNK;
+    joint: &'static JointChunk = &joint::CHUNK;
     repair: fn() = repair::mount;
     raft_stage: fn() = repair::stage::mount;
     attack_worker: fn(&str, &Function) = worker::attack_lab;
@@ -110,7 +113,7 @@ pub fn on_chunk_loaded(name: &str) {
         "drawings" => chunks::DRAWING_PARTS.set(poll_loaded(split::drawings()).unwrap_or_default()),
         scene if scene.starts_with("scene_") && chunks::is_loaded(scene) => return,
         scene if scene.starts_with("scene_") => _ = register_scene(scene),
-        "history" | "playground" | "files" | "presenter" | "remote" | "repair" | "raft_stage" => return,
+        "history" | "playground" | "files" | "presenter" | "remote" | "joint" | "repair" | "raft_stage" => return,
         tab if tab.starts_with("tab_") && chunks::is_loaded(tab) => return,
         tab if tab.starts_with("tab_") => {}
         protocol => register_protocol(protocol),
@@ -227,6 +230,53 @@ pub fn press_control(figure: &HtmlElement, nth: usize) {
     if let Some(remote) = poll_loaded(split::remote()) {
         (remote.press)(figure, nth);
     }
+}
+
+fn with_joint_chunk<T: Default>(figure: &HtmlElement, call: impl FnOnce(&JointChunk, &LabState) -> T) -> T {
+    let loaded = poll_loaded(split::joint()).zip(mounted_state(figure));
+    loaded.map(|(chunk, state)| with_current_figure(figure, || call(chunk, &state))).unwrap_or_default()
+}
+
+/// See [`JointChunk::start`].
+#[wasm_bindgen]
+pub fn start_joint_run(figure: &HtmlElement) -> f64 {
+    with_joint_chunk(figure, |chunk, state| (chunk.start)(state))
+}
+
+/// See [`JointChunk::lead`].
+#[wasm_bindgen]
+pub fn lead_joint_run(figure: &HtmlElement, since: f64, faults_max: u32) -> String {
+    with_joint_chunk(figure, |chunk, state| (chunk.lead)(state, since, faults_max))
+}
+
+/// See [`JointChunk::take_turn`].
+#[wasm_bindgen]
+pub fn take_turn(figure: &HtmlElement, codes: &str) -> Option<String> {
+    with_joint_chunk(figure, |chunk, state| (chunk.take_turn)(state, codes))
+}
+
+/// See [`JointChunk::revert`].
+#[wasm_bindgen]
+pub fn revert_joint_run(figure: &HtmlElement, how: &str) {
+    with_joint_chunk(figure, |chunk, state| (chunk.revert)(state, how));
+}
+
+/// See [`JointChunk::join`].
+#[wasm_bindgen]
+pub fn join_joint_run(figure: &HtmlElement, send: Function) {
+    with_joint_chunk(figure, |chunk, state| (chunk.join)(state, send));
+}
+
+/// See [`JointChunk::follow`].
+#[wasm_bindgen]
+pub fn follow_joint_run(figure: &HtmlElement, code: &str, is_playing: bool, slowdown: u32) -> bool {
+    with_joint_chunk(figure, |chunk, state| (chunk.follow)(state, code, is_playing, slowdown))
+}
+
+/// See [`JointChunk::leave`].
+#[wasm_bindgen]
+pub fn leave_joint_run(figure: &HtmlElement) {
+    with_joint_chunk(figure, |chunk, state| (chunk.leave)(state));
 }
 
 /// Mounts the components of a repair's page.

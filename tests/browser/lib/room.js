@@ -5,6 +5,7 @@ import { once } from 'node:events';
 import { connect, createServer } from 'node:net';
 import { networkInterfaces } from 'node:os';
 import { until, visit } from './browser.js';
+import { stroke } from './strokes.js';
 import { binary, dist } from './site.js';
 
 const BASE = '/a/';
@@ -100,3 +101,35 @@ export const sleep = (page, hidden) => page.evaluate((hidden) => {
   Object.defineProperty(document, 'hidden', { value: hidden, configurable: true });
   document.dispatchEvent(new Event('visibilitychange'));
 }, hidden);
+
+/** What a participant's page says about their part in a joint run. */
+export const turnLine = (page) => page.locator('.is-joint .room-turn p');
+
+/** Chooses an entry of a machine's short menu in a joint run. */
+export async function actOn(page, node, act) {
+  await page.locator(`.is-joint [data-node="${node}"] circle`).first().click({ force: true });
+  await page.locator(`.is-joint .chosen [data-do="${act}"]`).click();
+}
+
+/** Draws a finger's stroke across a joint run's picture, between the rows of two machines. */
+export async function cutBetween(page, above, below) {
+  const boxOf = (selector) => page.locator(`.is-joint ${selector}`).first().boundingBox();
+  const [stage, ...nodes] = await Promise.all(['.stage-svg', `[data-node="${above}"] circle`, `[data-node="${below}"] circle`].map(boxOf));
+  const y = nodes.reduce((sum, node) => sum + node.y + node.height / 2, 0) / 2;
+  await stroke(page, 'touch', { x: stage.x + 2, y }, { x: stage.x + stage.width - 2, y });
+}
+
+/** The machines that a lab draws as down, and its number of cut links. */
+export const faultsOf = (page, lab) => page.locator(`#${lab} .stage-stack`).first().evaluate((stage) => ({
+  down: [...stage.querySelectorAll('[data-role="down"]')].map((node) => node.dataset.node).join(''),
+  cut: stage.querySelectorAll('[data-link]:not([data-cut="none"])').length > 0,
+}));
+/** Waits for these faults on all these pages. */
+export const showFaults = (pages, lab, down, cut = false) => Promise.all(pages.map((page) =>
+  until(`${down || 'nobody'} down, cut: ${cut}`, () => faultsOf(page, lab), (seen) => seen.down === down && seen.cut === cut, 90_000)));
+
+/** The share link of a lab's run, as the page's own code makes it. */
+export const linkOf = (page, lab) => page.evaluate(async (lab) => {
+  const app = await import(new URL(document.querySelector('meta[name="app-js"]').content, document.baseURI));
+  return app.run_link(document.getElementById(lab));
+}, lab);

@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict';
 import { after, before, describe, test } from 'node:test';
 import { launch, phone, visit } from '../lib/browser.js';
-import { answer, button, counted, follow, isOn, line, present, project, says, serveRoom, showsMoment } from '../lib/room.js';
+import { actOn, answer, button, counted, follow, isOn, line, present, project, says, serveRoom, showFaults, showsMoment, turnLine } from '../lib/room.js';
 import { pages } from '../lib/site.js';
 
 describe('a room', () => {
@@ -19,7 +19,7 @@ describe('a room', () => {
     await context.close();
   });
 
-  test('a phone follows, answers, sees what the run shows, and keeps its guess when the room closes', async () => {
+  test('a phone follows, answers, sees what the run shows, crashes a machine for everyone, and keeps its guess when the room closes', async () => {
     const presenter = await present(browser, server);
     const desk = presenter.page;
     assert.equal(desk.url(), server.at('presenter/'), 'the key has left the address bar');
@@ -61,6 +61,12 @@ describe('a room', () => {
     await isOn(network('cut'));
     await button(page, 'Mine').click();
     await isOn(network('whole'));
+
+    await button(desk, 'To everyone').click();
+    await button(page, 'Join in').click();
+    await says(turnLine(page), 'You have the scissors.');
+    await actOn(page, 'E', 'crash');
+    await showFaults([projector, page], 'two-leaders', 'E', true);
 
     await server.stop();
     await says(line(page), 'The server has stopped.');

@@ -44,6 +44,8 @@ pub(crate) const ROOM: Bundle = Bundle {
     scripts: &[
         ("following.js", include_str!("../../../page/room/following.js")),
         ("guest.js", include_str!("../../../page/room/guest.js")),
+        ("joint-author.js", include_str!("../../../page/room/joint-author.js")),
+        ("joint-participant.js", include_str!("../../../page/room/joint-participant.js")),
         ("labs.js", include_str!("../../../page/room/labs.js")),
         ("lead.js", include_str!("../../../page/room/lead.js")),
         ("marks.js", include_str!("../../../page/room/marks.js")),
@@ -55,6 +57,7 @@ pub(crate) const ROOM: Bundle = Bundle {
         ("screen.js", include_str!("../../../page/room/screen.js")),
         ("seat.js", include_str!("../../../page/room/seat.js")),
         ("state.js", include_str!("../../../page/room/state.js")),
+        ("track.js", include_str!("../../../page/room/track.js")),
         ("wire.js", include_str!("../../../page/room/wire.js")),
     ],
     styles: &[("room.css", "lab"), ("presenter.css", "lab")],

@@ -157,7 +157,7 @@ fn authors<'a>(context: &Context<'a>, page: &PageMeta) -> &'a [String] {
 pub(crate) fn wasm_meta_tags(context: &Context, chunks: &BTreeSet<&str>) -> Markup {
     let Context { links, assets, .. } = context;
     let is_needed = |chunk: &str| {
-        matches!(chunk, "controls" | "scene_network" | "details" | "menus" | "remote" | "attack_worker")
+        matches!(chunk, "controls" | "scene_network" | "details" | "menus" | "remote" | "joint" | "attack_worker")
             || chunk.starts_with("tab_")
             || chunks.contains(chunk.trim_end_matches("_queries"))
     };

@@ -26,8 +26,8 @@ pub(super) enum Figure<'a> {
 #[derive(Debug)]
 pub(super) struct Question<'a> {
     pub(super) prediction: &'a Prediction,
-    /// The prose before the question, whose last paragraph sets the scene.
-    pub(super) preceding_html: &'a str,
+    /// The section's prose before the question, from any earlier question on.
+    pub(super) preceding_html: Vec<&'a str>,
 }
 
 /// Returns a step for each section, and one for anything there is to present before the first section.
@@ -36,24 +36,31 @@ pub(super) fn lesson_steps(lesson: &Lesson) -> Vec<Step<'_>> {
     let title = if has_sections { "Before the first section" } else { "The whole lesson" };
     let mut steps = vec![Step { anchor: "text", title, ..Step::default() }];
     let mut sections = lesson.page.sections.iter().peekable();
-    let mut preceding_html = "";
+    let (mut preceding_html, mut is_after_question) = (Vec::new(), false);
     for block in &lesson.page.body {
         let step = steps.last_mut().expect("the list starts with one step");
         match block {
             Block::Html(html) => {
-                preceding_html = html;
+                if core::mem::take(&mut is_after_question) {
+                    preceding_html.clear();
+                }
                 let mut rest = html.as_str();
                 while let Some(&section) = sections.peek()
                     && let Some((_, after)) = rest.split_once(&format!("<h2 id=\"{}\">", section.anchor))
                 {
-                    rest = after;
+                    rest = after.split_once("</h2>").map_or(after, |(_, text)| text);
+                    preceding_html.clear();
                     sections.next();
                     steps.push(Step { anchor: &section.anchor, title: &section.title, ..Step::default() });
                 }
+                preceding_html.push(rest);
             }
             Block::Lab(block) => step.figures.push(Figure::Lab(block)),
             Block::History(block) => step.figures.push(Figure::History(&block.exercise)),
-            Block::Prediction(prediction) => step.questions.push(Question { prediction, preceding_html }),
+            Block::Prediction(prediction) => {
+                step.questions.push(Question { prediction, preceding_html: preceding_html.clone() });
+                is_after_question = true;
+            }
             Block::Notes(notes) => {
                 step.minutes += notes.minutes;
                 step.notes.push(notes);

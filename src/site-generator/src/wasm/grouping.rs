@@ -40,8 +40,8 @@ impl<'a> Grouping<'a> {
     }
 }
 
-/// The chunks of `ui::components` that are only ever loaded together with `controls`.
-const LAB_COMPONENTS: [&str; 5] = ["details", "menus", "playground", "raft_stage", "remote"];
+/// The chunks for components and rooms that are only ever loaded together with `controls`.
+const LAB_COMPONENTS: [&str; 6] = ["details", "joint", "menus", "playground", "raft_stage", "remote"];
 /// The chunks of `ui::components` that a page can load without a lab.
 const STANDALONE_COMPONENTS: [&str; 4] = ["history", "files", "presenter", "repair"];
 /// The chunks that only a Web Worker loads.

@@ -232,6 +232,38 @@ impl From<DetailsCommand> for Command {
 }
 
 impl Command {
+    /// Whether a participant in a joint run may send it: it leaves time and the settings alone.
+    pub(crate) const fn is_for_participants(&self) -> bool {
+        use CoreCommand as Core;
+        use ToolCommand as Tool;
+
+        matches!(
+            self,
+            Self::Core(
+                Core::Act(_)
+                    | Core::Partition(_)
+                    | Core::CutAlong { .. }
+                    | Core::PressLink(..)
+                    | Core::ToggleLink(..)
+                    | Core::ToggleDirection(..)
+                    | Core::CrashOrRestart(_)
+                    | Core::HealAll
+                    | Core::HealLast
+                    | Core::IsolateLeader
+            ) | Self::Tool(
+                Tool::OnSelected(_)
+                    | Tool::Reconnect(_)
+                    | Tool::ToggleSidePicker { .. }
+                    | Tool::ToggleSide(_)
+                    | Tool::AddSide
+                    | Tool::SetCutDirection(_)
+                    | Tool::CutSides
+                    | Tool::CloseShortMenu
+                    | Tool::Escape
+            )
+        )
+    }
+
     /// Reads the command of a prerendered control from its name and its other `data-` attributes.
     pub(crate) fn parse(name: &str, control: &Element) -> Option<Self> {
         use CoreCommand as Core;

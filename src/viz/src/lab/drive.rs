@@ -15,7 +15,7 @@ use sim::{Action, Initiator, ProcessId, Span, Time};
 use super::attempt::{ChallengeAttempt, without_reader_actions};
 use super::counterfactual::have_same_actions;
 use super::sheet::snapshot_request;
-use super::state::LabState;
+use super::state::{JointRole, LabState};
 
 /// While nothing happens, the timeline's lanes may lag by `1 / LANES_LAG_DIVISOR` of the run: a few pixels.
 const LANES_LAG_DIVISOR: u64 = 128;
@@ -250,8 +250,12 @@ impl LabState {
         }
     }
 
-    /// Applies a reader's action now. Returns whether it was accepted.
+    /// Applies a reader's action now, or proposes it to a joint run's author. Returns whether it was accepted.
     pub(crate) fn apply_action(&self, action: Action<Op>) -> bool {
+        let role = self.joint_role.borrow().clone();
+        if let Some(JointRole::Participant(propose)) = role {
+            return propose(self, &action);
+        }
         let spent = self
             .with_run(|run| self.challenge.attempt.with_untracked(|t| t.refusal_for(&action, self.challenge(), run)));
         if let Some(why) = spent {

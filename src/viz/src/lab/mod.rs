@@ -13,6 +13,7 @@ mod explain;
 mod following;
 pub(crate) mod hooks;
 pub(crate) mod invitation;
+pub mod joint;
 pub mod jumps;
 pub(crate) mod minimize;
 pub mod offers;

@@ -23,6 +23,9 @@ impl LabState {
     /// Marks each open question that is answered between `from` and `to` as met. Playback pauses there, so that the
     /// reader can read the answer and think about the next question.
     pub(crate) fn mark_passed_questions(&self, from: Time, to: Time) {
+        if self.is_in_joint_run() {
+            return;
+        }
         let mut pause = None;
         for question in self.questions() {
             let at = question.answer_time();

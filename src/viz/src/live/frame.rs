@@ -184,7 +184,7 @@ impl Playback {
     }
 
     /// Returns the speedup for a quiet stretch, which lasts until the next event or shortly before a scripted action.
-    /// There is none if the reader chose a speed, or if the lab plays in real time.
+    /// There is none if the reader chose a speed, if the lab plays in real time, or if other labs have to keep in step.
     fn idle_speedup_factor(&mut self, state: &LabState, step_ms: f64, slowed: f64) -> f64 {
         const QUIET_MS: f64 = 1_800.0;
         const LEAD_MS: f64 = 500.0;
@@ -204,6 +204,7 @@ impl Playback {
         let hastens = slowed > 1.0
             && self.quiet_stretch.1 > QUIET_MS
             && state.playback.slowdown.get_untracked() == state.lab().slowdown
+            && !state.is_in_joint_run()
             && !soon();
         if hastens { IDLE_SPEEDUP } else { 1.0 }
     }

@@ -7,6 +7,7 @@ mod fitting;
 pub mod frame;
 pub mod guard;
 pub mod input;
+pub mod joint;
 pub mod menus;
 pub mod motion;
 pub mod mount;

@@ -79,7 +79,7 @@ pub(crate) fn open_linked_run(handle: &LabHandle) {
 }
 
 /// Decodes a run that must fit this lab.
-fn decode_run(lab: &Lab, code: &str) -> Result<(Scenario, Time), String> {
+pub(crate) fn decode_run(lab: &Lab, code: &str) -> Result<(Scenario, Time), String> {
     let (scenario, moment) = labs::decode_run(code).map_err(|bad| bad.to_string())?;
     let own = &lab.scenario;
     // The lesson and its goals refer to these servers and clients.

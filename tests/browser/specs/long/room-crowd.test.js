@@ -2,11 +2,12 @@
 // server is killed.
 
 import assert from 'node:assert/strict';
+import { execFileSync } from 'node:child_process';
 import { after, before, describe, test } from 'node:test';
 import { launch, phone, until, visit } from '../../lib/browser.js';
 import { mount } from '../../lib/plate.js';
-import { answer, button, counted, follow, line, momentOf, present, project, says, serveRoom, showsMoment, sleep } from '../../lib/room.js';
-import { pages } from '../../lib/site.js';
+import { actOn, answer, button, counted, cutBetween, follow, line, linkOf, momentOf, present, project, says, serveRoom, showFaults, showsMoment, sleep, turnLine } from '../../lib/room.js';
+import { binary, pages } from '../../lib/site.js';
 
 describe('a room of 25', () => {
   let server, browser, presenter, desk, projector, poll;
@@ -137,6 +138,56 @@ describe('a room of 25', () => {
     assert.deepEqual(await projector.locator('.votes-before').allTextContents(), [7, 5, 7, 6].map((count) => `${count} before discussion`));
     await everyone((page) => says(page.locator('.room-fate'), 'The answer is b.'));
     await says(late.page.locator('.room-fate'), 'The room has moved on. Your answer is kept here.');
+    assert.deepEqual([presenter, ...people].flatMap(({ record }) => [...record.errors, ...record.breaches]), []);
+  });
+
+  test('25 cut one cluster and end on one trace, whoever is offline, sleeps or reloads, and across a restart', async (t) => {
+    const lab = 'two-leaders';
+    const [stray, cutter, crasher, offline, reloads, sleeper, healer] = people;
+    // Twenty-five labs that animate on one machine would measure its processor, not the room.
+    await everyone((page) => page.emulateMedia({ reducedMotion: 'reduce' }));
+    await button(desk, 'To everyone').click();
+    await button(stray.page, 'Join in').click();
+    await everyone((page) => says(turnLine(page), 'You have the scissors.'));
+
+    await sleep(sleeper.page, true);
+    await offline.context.setOffline(true);
+    await cutter.page.evaluate(() => addEventListener('pointerup', () => { window.strokeAt = Date.now(); }, true));
+    await projector.evaluate((lab) => new MutationObserver(() => {
+      if (document.querySelector(`#${lab} [data-cut="both"]`)) window.cutAt ??= Date.now();
+    }).observe(document.getElementById(lab), { subtree: true, attributes: true, childList: true }), lab);
+    await cutBetween(cutter.page, 'B', 'C');
+    await showFaults([projector, cutter.page, crasher.page], lab, '', true);
+    t.diagnostic(`a stroke reached the projector after ${await projector.evaluate(() => window.cutAt) - await cutter.page.evaluate(() => window.strokeAt)} ms`);
+
+    // The server takes this turn, but its sender never learns so, and repeats it.
+    await crasher.context.route('**/room', (route) => route.fetch().then(() => route.abort()).catch(() => {}), { times: 1 });
+    await actOn(crasher.page, 'E', 'crash');
+    await showFaults([projector], lab, 'E', true);
+    await server.stop('SIGKILL');
+    await says(turnLine(healer.page), 'No connection.');
+    await server.start();
+    const fresh = await presenter.context.newPage();
+    await fresh.goto(server.lead);
+    await says(turnLine(healer.page), 'You have the scissors.');
+    await fresh.close();
+    await reloads.page.reload();
+    await actOn(healer.page, 'E', 'restart');
+    await showFaults([projector], lab, '', true);
+
+    await offline.context.setOffline(false);
+    await sleep(sleeper.page, false);
+    await button(desk, 'Pause').click();
+    await says(desk.locator('[data-scissors]'), 'until you press Play');
+    const moment = await momentOf(projector, lab);
+    await everyone((page) => says(turnLine(page), 'Paused.').then(() => showsMoment(page, lab, moment)));
+    const reports = [await linkOf(projector, lab), ...await everyone((page) => linkOf(page, lab))]
+      .map((link) => execFileSync(binary(), ['run', link, '--until', `${moment}ms`], { encoding: 'utf8' }));
+    assert.equal(reports.length, 26);
+    assert.equal(new Set(reports.map((report) => /trace hash (\w+)/.exec(report)[1])).size, 1);
+    assert.equal(reports[0].match(/You crash E/g).length, 1);
+    const rolesOf = (page) => page.locator(`#${lab} .stage-stack [data-node]`).evaluateAll((all) => all.map(({ dataset }) => [dataset.node, dataset.role, dataset.term]).join());
+    assert.deepEqual(new Set(await everyone(rolesOf)), new Set([await rolesOf(projector)]));
     assert.deepEqual([presenter, ...people].flatMap(({ record }) => [...record.errors, ...record.breaches]), []);
   });
 

@@ -38,7 +38,7 @@ pub(super) fn render(context: &Context, lesson: &Lesson) -> Markup {
                 @if !meta.deck.is_empty() { p.deck { (meta.deck) } }
                 ul.meta {
                     li { "Lesson " (meta.number) }
-                    li { "About " (count_with_noun(meta.minutes.into(), "minute")) }
+                    li data-duration { "About " (count_with_noun(meta.minutes.into(), "minute")) }
                     @if let Some(minutes) = lesson.page.practice_minutes() {
                         li {
                             a href={ "#" (Practice::ANCHOR) } { "Optional practice" } ": "

@@ -8,7 +8,7 @@ use maud::{Markup, html};
 use registry::Scenario;
 use sim::Time;
 
-use super::excerpt::{last_paragraph, rebase_links};
+use super::excerpt::{question_setting, rebase_links};
 use crate::blocks::speaker_notes;
 use crate::components::format::format_moment;
 use crate::components::text::inline_markup;
@@ -32,15 +32,18 @@ pub(super) fn render(step: &Step, lesson: &Lesson, lesson_url: &str) -> Markup {
 /// Renders a prediction as a poll for the room, with the lesson's run at the moment that answers it.
 fn poll(question: &Question, lesson: &Lesson) -> Markup {
     let prediction = question.prediction;
-    let setting = last_paragraph(question.preceding_html);
+    let setting = question_setting(&question.preceding_html.concat());
     let lab = lesson.page.labs().find(|block| block.lab.id == prediction.figure_id);
     let encoded_run = lab.zip(prediction.at).map(|(block, time)| labs::encode_run(&block.lab.scenario, time));
     html! {
         div.poll hidden data-ask={ (lesson.id) "/" (prediction.id) } data-plate=(prediction.figure_id)
             data-answer=(prediction.answer_position()) data-run=[encoded_run] {
-            p.poll-setting data-setting { (rebase_links(&setting, lesson)) }
+            div.poll-setting data-setting { (rebase_links(&setting, lesson)) }
             p.poll-head tabindex="-1" { b data-question { (rebase_links(&prediction.question, lesson)) } }
-            ol { @for &index in &prediction.order { li { (rebase_links(&prediction.choices[index], lesson)) } } }
+            ol hidden data-choices {
+                @for &index in &prediction.order { li { (rebase_links(&prediction.choices[index], lesson)) } }
+            }
+            div data-poll-controls {}
             p.poll-because { b { "Why: " } span data-because { (rebase_links(&prediction.explanation, lesson)) } }
         }
     }

@@ -2,6 +2,8 @@
 //!
 //! The projector's window runs without WASM, so the transport is `src/page/room/lead.js`. `state.js` has the same types.
 
+use std::collections::BTreeMap;
+
 use js_sys::{Function, Promise};
 use serde::{Deserialize, Serialize};
 use wasm_bindgen::prelude::wasm_bindgen;
@@ -55,6 +57,7 @@ pub(super) enum ProjectorCommand {
     Play,
     Scroll { by: i8 },
     Projector { on: bool },
+    Revert { how: &'static str },
     Press { page: String, plate: String, nth: usize },
     Reveal { page: String, question: String },
     Show { page: String, plate: String, code: String, by: String, says: String },
@@ -85,6 +88,13 @@ impl RoomState {
 
     pub(super) fn participant_count(&self) -> usize {
         self.server.here.iter().sum()
+    }
+
+    /// Returns the votes for each choice and how many have voted, once the server has heard of the question's round.
+    pub(super) fn live_counts(&self) -> Option<(&[usize], usize)> {
+        let (asked, counted) = (self.current_question()?, self.server.ask.as_ref()?);
+        let is_current = (&asked.id, asked.round) == (&counted.id, counted.round);
+        is_current.then_some((&self.server.answers, self.server.answered))
     }
 
     /// Returns the question that the room is being asked, or whose answers are shown.
@@ -124,6 +134,13 @@ pub(super) struct Desk {
     pub(super) before: Option<Vec<usize>>,
     pub(super) said: Option<PollResult>,
     pub(super) run: Option<SentRun>,
+    pub(super) handover: Option<Handover>,
+    /// How many faults a joint run allows; 0 for any number.
+    pub(super) faults: u32,
+    /// The counts of the questions that have been asked, oldest first.
+    pub(super) votes: Vec<RecordedVotes>,
+    /// What the chosen track makes of each of its lessons, by id.
+    pub(super) plan: BTreeMap<String, LessonPlan>,
     /// Whether the projector shows the room's address.
     pub(super) invites: bool,
     /// The chosen address, of a machine that has several.
@@ -142,11 +159,60 @@ impl Desk {
     /// Takes everything off the projector and off the participants' pages.
     pub(super) fn clear_shown_content(&mut self) {
         self.clear_question();
-        (self.run, self.invites) = (None, false);
+        (self.run, self.handover, self.invites) = (None, None, false);
     }
 }
 
-/// The last [`Order`].
+/// The presenter's decision to give the projected lab to the room.
+#[derive(Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub(super) struct Handover {
+    pub(super) id: u64,
+    pub(super) page: String,
+    pub(super) plate: String,
+    pub(super) open: Access,
+    /// The seat that may act, with [`Access::One`].
+    pub(super) holder: Option<String>,
+}
+
+/// Who may act on a joint run.
+#[derive(Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "lowercase")]
+pub(super) enum Access {
+    Room,
+    One,
+    Nobody,
+}
+
+/// The joint run, as the projector describes it.
+#[derive(Clone, Default, PartialEq, Eq, Deserialize)]
+#[serde(default, rename_all = "camelCase")]
+pub(super) struct JointRun {
+    pub(super) id: u64,
+    pub(super) plays: bool,
+    pub(super) faults_left: Option<u32>,
+    pub(super) can_undo: bool,
+    pub(super) is_over: bool,
+}
+
+/// The counts of one asking of a question.
+#[derive(Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub(super) struct RecordedVotes {
+    pub(super) id: String,
+    pub(super) round: u64,
+    pub(super) again: bool,
+    pub(super) counts: Vec<usize>,
+    /// When they were last counted, in ms since 1970.
+    pub(super) time: u64,
+}
+
+#[derive(Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub(super) struct LessonPlan {
+    pub(super) minutes: u64,
+    /// The anchors of the sections that are skipped.
+    pub(super) skipped: Vec<String>,
+}
+
+/// The last [`ProjectorCommand`].
 #[derive(Clone, PartialEq, Eq, Deserialize)]
 pub(super) struct ProjectorCue {
     pub(super) act: String,
@@ -167,7 +233,7 @@ pub(super) struct Question {
     pub(super) options: Vec<Vec<RichText>>,
 }
 
-/// A lesson's text with its emphasis and pictures, and nothing else of HTML.
+/// A lesson's text with its emphasis, lists, tables and pictures, and nothing else of HTML.
 #[derive(Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(untagged)]
 pub(super) enum RichText {
@@ -220,6 +286,7 @@ pub(super) struct Screen {
     pub(super) section: String,
     pub(super) place: Option<Place>,
     pub(super) lab: Option<ProjectedLab>,
+    pub(super) joint: Option<JointRun>,
     pub(super) large: bool,
     /// The id of the last cue that it has carried out.
     pub(super) did: u64,
@@ -276,6 +343,8 @@ pub(super) struct ServerView {
     pub(super) done: Vec<Pass>,
     /// The addresses with more pages than count.
     pub(super) crowded: Vec<String>,
+    /// The seats that want to act on the joint run, in the order in which they said so.
+    pub(super) hands: Vec<String>,
 }
 
 /// A participant's pass of a challenge.

@@ -6,6 +6,7 @@ use web_sys::Element;
 
 use super::button::DeskButton;
 use super::client::{Connection, Desk, ProjectorCommand, RoomState, SentRun};
+use super::joint::Scissors;
 use super::notes::text_of;
 use super::people::{Attendance, People};
 use super::timer::{Timer, unix_time_ms};
@@ -127,6 +128,7 @@ fn Projector(presenter: Presenter) -> impl IntoView {
     let room = presenter.room;
     let is = move |condition: fn(&RoomState) -> bool| Signal::derive(move || room.with(condition));
     let shows_lesson = is(|room| room.has_screen && projector_overlay_name(room).is_none());
+    let is_lab_free = Signal::derive(move || shows_lesson.get() && room.read().desk.handover.is_none());
     let closed = move || match room.with(|room| (!room.has_screen && room.screen.closed, room.is_remote)) {
         (true, true) => "The projector’s window was closed. Open it again on the laptop.",
         (true, false) => "The projector’s window was closed.",
@@ -168,7 +170,7 @@ fn Projector(presenter: Presenter) -> impl IntoView {
     };
     let picture = Memo::new(move |_| room.read().picture.clone());
     let has_thumbnail =
-        Memo::new(move |_| shows_lesson.get() && room.read().screen.lab.is_some() && !picture.read().is_empty());
+        Memo::new(move |_| is_lab_free.get() && room.read().screen.lab.is_some() && !picture.read().is_empty());
     let order = move |order| presenter.command_projector(order, |_| {});
     view! {
         <div class="desk-screen">
@@ -180,11 +182,14 @@ fn Projector(presenter: Presenter) -> impl IntoView {
                     <DeskButton id="play" on_press=move || order(ProjectorCommand::Play) attr:disabled=move || room.read().screen.lab.is_none()>
                         {move || if room.read().screen.lab.as_ref().is_some_and(|lab| lab.plays) { "Pause" } else { "Play" }}
                     </DeskButton>
-                    <DeskButton id="up" on_press=move || order(ProjectorCommand::Scroll { by: -1 })>"Scroll up"</DeskButton>
-                    <DeskButton id="down" on_press=move || order(ProjectorCommand::Scroll { by: 1 })>"Scroll down"</DeskButton>
+                    <DeskButton id="up" when=is_lab_free on_press=move || order(ProjectorCommand::Scroll { by: -1 })>"Scroll up"</DeskButton>
+                    <DeskButton id="down" when=is_lab_free on_press=move || order(ProjectorCommand::Scroll { by: 1 })>"Scroll down"</DeskButton>
                 </div>
+            </div>
+            <Scissors presenter/>
+            <div class="desk-do">
                 <DeskButton id="window" when=is(|room| !room.is_remote && !room.has_screen) on_press=move || presenter.open_projector(None)>"Open the projector’s window"</DeskButton>
-                <DeskButton id="send" when=move || shows_lesson.get() && room.read().has_room() on_press=send_run>"Send this run to everyone"</DeskButton>
+                <DeskButton id="send" when=move || is_lab_free.get() && room.read().has_room() on_press=send_run>"Send this run to everyone"</DeskButton>
                 <DeskButton id="projector" when=is(|room| room.has_screen) on_press=move || order(ProjectorCommand::Projector { on: !room.get().screen.large })
                     attr:aria-pressed=move || aria_bool(room.read().screen.large)>"For a projector"</DeskButton>
                 <DeskButton id="reset" when=is(|room| room.has_screen) on_press=reset>"Reset the room"</DeskButton>

@@ -4,7 +4,7 @@ use leptos::prelude::*;
 use web_sys::Element;
 
 use super::Presenter;
-use super::client::{Choice, Desk, ProjectedLab, ProjectorCommand, ProseSegment};
+use super::client::{Choice, ProjectedLab, ProjectorCommand, ProseSegment};
 use crate::components::mounting;
 use crate::components::widgets::aria_bool;
 
@@ -42,7 +42,12 @@ fn Experiments(presenter: Presenter, position: usize, page: String) -> impl Into
     let button = move |Choice { words, nth }| {
         let press = move |_| {
             let (page, plate) = (page.get_value(), plate.get());
-            presenter.command_projector(ProjectorCommand::Press { page, plate, nth }, Desk::clear_shown_content);
+            presenter.command_projector(ProjectorCommand::Press { page, plate, nth }, |desk| {
+                // The room keeps the lab while the presenter experiments with it.
+                let handover = desk.handover.take();
+                desk.clear_shown_content();
+                desk.handover = handover;
+            });
         };
         let is_on = move || on.read().get(nth).copied().flatten().map(aria_bool);
         view! { <button class="btn" type="button" aria-pressed=is_on disabled=is_asking on:click=press>{words}</button> }

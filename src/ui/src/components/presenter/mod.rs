@@ -5,12 +5,14 @@ mod challenge;
 mod client;
 mod desk;
 mod experiments;
+mod joint;
 mod navigation;
 mod notes;
 mod people;
 mod poll;
 pub(crate) mod remote;
 mod timer;
+mod votes;
 
 use leptos::prelude::*;
 use viz::dom::page::{attribute, find, find_all, find_in_page, set_boolean_attribute};
@@ -20,7 +22,7 @@ use wasm_bindgen_futures::JsFuture;
 use web_sys::Element;
 
 pub use self::client::RoomClient;
-use self::client::{Desk, ProjectorCommand, Request, RoomState};
+use self::client::{Desk, LessonPlan, ProjectorCommand, Request, RoomState};
 use self::notes::{Notes, duration_minutes};
 use super::mounting::{replace_placeholder, root_owner};
 
@@ -64,6 +66,8 @@ impl Presenter {
 
     fn send_desk_update(self, order: Option<ProjectorCommand>, change: impl FnOnce(&mut Desk)) {
         let mut desk = Box::new(self.room.read_untracked().desk.clone());
+        // The change may end a question, and the server then forgets its counts.
+        desk.votes = votes::including_open_question(&self.room.read_untracked());
         change(&mut desk);
         drop(self.send_request(&Request::SetDesk { desk, order }));
     }
@@ -115,9 +119,22 @@ pub(crate) fn mount(client: RoomClient) {
         let track = Memo::new(move |_| presenter.chosen_track_id());
         Effect::new(move || order_lessons(&page, &presenter.notes.read_value(), &track.read()));
         Effect::new(move || update_notes_elements(presenter));
+        Effect::new(move || share_plan(presenter, &track.read()));
         navigation::install_navigation(presenter);
     });
     core::mem::forget(owner);
+}
+
+/// Tells the projector what the track skips. Only once there is one has this window heard what is on the desk.
+fn share_plan(presenter: Presenter, track: &str) {
+    let notes = presenter.notes.read_value();
+    let slots = notes.agenda.track(track).into_iter().flat_map(|track| &track.slots);
+    let plan = slots
+        .map(|slot| (slot.lesson.clone(), LessonPlan { minutes: slot.minutes, skipped: slot.skipped_anchors.clone() }))
+        .collect();
+    if presenter.room.with(|room| room.has_screen && room.desk.plan != plan) {
+        presenter.update_desk(|desk| desk.plan = plan);
+    }
 }
 
 /// Puts the lessons' notes and their list in a track's order.

@@ -24,10 +24,10 @@ struct Poll {
 }
 
 pub(super) fn mount(presenter: Presenter, element: &Element, page: String) {
-    let options: Vec<_> = find_all(element, "ol li").iter().map(|option| read_rich_text(option)).collect();
+    let options: Vec<_> = find_all(element, "[data-choices] li").iter().map(|option| read_rich_text(option)).collect();
     let text = |selector| find_rich_text(element, selector);
     let (id, setting, question) = (attribute(element, "data-ask"), text("[data-setting]"), text("[data-question]"));
-    replace_placeholder(find(element, "ol"), || {
+    replace_placeholder(find(element, "[data-poll-controls]"), || {
         let poll = Poll {
             presenter,
             element: StoredValue::new_local(element.clone()),
@@ -99,10 +99,9 @@ impl Poll {
 
     /// Returns the answers for each option and how many have answered, once the server has heard of this round.
     fn live_counts(self) -> (Vec<usize>, usize) {
-        let (room, round) = (self.presenter.room.read(), |question: &Question| (question.id.clone(), question.round));
-        let is_current = self.is_asked() && room.server.ask.as_ref().map(round) == room.desk.ask.as_ref().map(round);
-        let (mut counts, answered) =
-            if is_current { (room.server.answers.clone(), room.server.answered) } else { (Vec::new(), 0) };
+        let room = self.presenter.room.read();
+        let (counts, answered) = room.live_counts().filter(|_| self.is_asked()).unwrap_or_default();
+        let mut counts = counts.to_vec();
         counts.resize(self.question.read_value().choices, 0);
         (counts, answered)
     }

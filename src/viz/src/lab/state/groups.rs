@@ -1,14 +1,16 @@
 //! The groups of a lab's fields, each with one job.
 
 use core::cell::{Cell, OnceCell, RefCell};
+use std::rc::Rc;
 
 use labs::{Challenge, EncodedChallenge, LessonSentence};
+use model::Op;
 use pictures::snapshot::Selection;
 use pictures::viewport::{ChartWidth, TimelineScale, Viewport};
 use reactive_graph::signal::ArcRwSignal;
-use sim::{EventId, ProcessId, Time};
+use sim::{Action, EventId, ProcessId, Time};
 
-use super::CutDirection;
+use super::{CutDirection, LabState};
 use crate::lab::attempt::ChallengeAttempt;
 use crate::lab::minimize::SolutionMinimizer;
 use crate::lab::sheet::Sheet;
@@ -40,6 +42,20 @@ pub(in crate::lab) struct Glide {
     pub(in crate::lab) began_ms: f64,
     /// The moment that it has brought the lab to.
     pub(in crate::lab) reached: Time,
+}
+
+/// A lab's part in a joint run, which a whole room acts on.
+#[derive(Clone)]
+pub(crate) enum JointRole {
+    /// It applies the participants' turns.
+    Author {
+        /// When the room was given the run.
+        since: Time,
+        /// How many turns with a fault the room has after that.
+        faults_max: Option<u32>,
+    },
+    /// It shows the author's run. Its own actions go to this function, which returns whether it took them.
+    Participant(Rc<dyn Fn(&LabState, &Action<Op>) -> bool>),
 }
 
 /// What the reader is looking at.

@@ -18,8 +18,8 @@ use reactive_graph::signal::{ArcRwSignal, ArcTrigger};
 use registry::Run;
 use sim::{EventId, ProcessId, Time};
 
-pub(super) use self::groups::Glide;
 use self::groups::{ChallengeState, CutTools, Details, Feedback, Focus, Playback, Sizes};
+pub(super) use self::groups::{Glide, JointRole};
 pub(crate) use self::question::Question;
 use self::question::Questions;
 use super::comparison::Comparison;
@@ -62,6 +62,8 @@ pub struct LabState {
     pub(crate) challenge: ChallengeState,
     /// The comparison with a second run.
     pub comparison: Comparison,
+    /// Set while the lab is in a joint run.
+    pub(super) joint_role: RefCell<Option<JointRole>>,
 
     /// Functions from the chunk `controls`, once it is attached.
     pub(crate) hooks: Cell<Option<&'static ControlHooks>>,
@@ -117,6 +119,7 @@ impl LabState {
             sizes: Sizes::default(),
             challenge: ChallengeState::default(),
             comparison: Comparison::default(),
+            joint_role: RefCell::default(),
             hooks: Cell::default(),
             compute_details: Cell::default(),
             extensions: TypeMap::default(),

@@ -9,6 +9,7 @@ mod explain;
 mod following;
 mod headline;
 mod invitation;
+mod joint;
 mod suggestions;
 
 use labs::{Lab, Size};

@@ -17,6 +17,12 @@ use crate::panels::menu;
 /// Runs a command, or defers it until its chunk has loaded. Returns `false` for an action that the run refuses.
 pub(crate) fn dispatch(handle: &LabHandle, command: Command) -> bool {
     let state = &handle.state;
+    if state.follows_joint_run() && !command.is_for_participants() {
+        if let Command::OpenMenu(target @ Selection::Process(_), _) = command {
+            menu::open_short(state, target);
+        }
+        return true;
+    }
     state.feedback.notice.set(String::new());
     // The answer to "Why?" stays open only while the reader is using it.
     let keeps_answer = matches!(command, Command::Tool(ToolCommand::AskWhy(_) | ToolCommand::GoToCause(..)));
@@ -107,6 +113,9 @@ pub(super) fn on_click(handle: &LabHandle, e: &Event) {
 
 /// Pauses, and opens a message's menu. For an arrow that has arrived, it first goes back to when that was in flight.
 pub(super) fn press_message(handle: &LabHandle, id: MsgId) {
+    if handle.state.follows_joint_run() {
+        return;
+    }
     handle.state.playback.playing.set(false);
     let arrow = handle.find(&format!("[data-message=\"{}\"][data-in-flight-us]", id.0));
     if let Some(at) = arrow.and_then(|arrow| number_attribute(&arrow, "data-in-flight-us")) {

@@ -61,7 +61,7 @@ pub(super) fn track_pointers(handle: &LabHandle, hand: &PointerHandler) -> Vec<L
                 if what == PointerPhase::Gone {
                     return;
                 }
-                if what == PointerPhase::On && !has_moved_sideways(client_position(&first), e) {
+                if what == PointerPhase::On && !has_begun_drag(handle, client_position(&first), e) {
                     waits.replace(Some(first));
                     return;
                 }
@@ -88,11 +88,12 @@ pub(super) fn client_position(e: &MouseEvent) -> (f64, f64) {
     (f64::from(e.client_x()), f64::from(e.client_y()))
 }
 
-/// Whether a finger has moved sideways from `(x, y)`. Vertical movement scrolls the page.
-pub(super) fn has_moved_sideways((x, y): (f64, f64), e: &MouseEvent) -> bool {
+/// Whether a finger has moved far enough from `(x, y)` to drag. Vertical movement scrolls the page instead, except for a
+/// participant in a joint run, whose lab covers the page.
+pub(super) fn has_begun_drag(handle: &LabHandle, (x, y): (f64, f64), e: &MouseEvent) -> bool {
     let (to_x, to_y) = client_position(e);
-    let aside = (to_x - x).abs();
-    aside > f64::from(TOUCH_SLOP_PX) && aside > (to_y - y).abs()
+    let (across, down, slop) = ((to_x - x).abs(), (to_y - y).abs(), f64::from(TOUCH_SLOP_PX));
+    if handle.state.follows_joint_run() { across.max(down) > slop } else { across > slop && across > down }
 }
 
 /// Whether an event is on a timeline or the diagram, which handle their own pointer events.

@@ -13,7 +13,7 @@ use sim::ProcessId;
 use wasm_bindgen::JsCast;
 use web_sys::{Element, Event, MouseEvent, PointerEvent};
 
-use super::drags::{client_position, has_moved_sideways, is_touch_event};
+use super::drags::{client_position, has_begun_drag, is_touch_event};
 use super::{blade, command, drags};
 use crate::dom::events::{Listener, closest, closest_process, process_id_attribute, with_current_figure};
 use crate::dom::page::document;
@@ -274,7 +274,7 @@ fn on_pointer_move(handle: &LabHandle, hand: &Rc<PointerState>, event: &Event) {
         drop(hand.long_press.take());
     }
     let means = |far: f32| {
-        if hand.is_touch.get() { has_moved_sideways((from_x, from_y), e) } else { far > MOUSE_DRAG_THRESHOLD }
+        if hand.is_touch.get() { has_begun_drag(handle, (from_x, from_y), e) } else { far > MOUSE_DRAG_THRESHOLD }
     };
     match &mut *hand.drag.borrow_mut() {
         Drag::None => {}

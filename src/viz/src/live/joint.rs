@@ -1,0 +1,74 @@
+//! The chunk `joint`: what a room's scripts do to a lab in a [joint run](crate::lab::joint). Times are in µs.
+
+use js_sys::Function;
+use reactive_graph::prelude::*;
+use sim::Time;
+use wasm_bindgen::JsValue;
+
+use crate::lab::state::LabState;
+use crate::panels::share_link::decode_run;
+
+/// The chunk's functions.
+pub struct JointChunk {
+    /// Gives the run to the room, and returns the moment.
+    pub start: fn(&LabState) -> f64,
+    /// Makes the lab the author since a moment, with a limit on faults unless that is 0. Returns the run's state as JSON.
+    pub lead: fn(&LabState, f64, u32) -> String,
+    /// Applies an encoded turn, or returns why it is refused.
+    pub take_turn: fn(&LabState, &str) -> Option<String>,
+    /// Goes back in the way that has this name.
+    pub revert: fn(&LabState, &str),
+    /// Makes the lab a participant, which calls the function with the code of each action.
+    pub join: fn(&LabState, Function),
+    /// Shows the author's run, given its code, whether it plays, and its slowdown. Returns whether it could.
+    pub follow: fn(&LabState, &str, bool, u32) -> bool,
+    /// Makes the lab an ordinary one again.
+    pub leave: fn(&LabState),
+}
+
+/// The table that the split point returns.
+pub static CHUNK: JointChunk =
+    JointChunk { start, lead, take_turn, revert, join, follow, leave: LabState::leave_joint_run };
+
+fn start(state: &LabState) -> f64 {
+    state.start_joint_run();
+    state.now().0 as f64
+}
+
+/// Written by hand, so that phones don't have to fetch a JSON library.
+fn lead(state: &LabState, since: f64, faults_max: u32) -> String {
+    state.lead_joint_run(Time(since as u64), (faults_max > 0).then_some(faults_max));
+    let (playback, now) = (&state.playback, state.now());
+    format!(
+        r#"{{"code":"{}","plays":{},"slowdown":{},"faultsLeft":{},"canUndo":{},"isOver":{}}}"#,
+        labs::encode_run(&state.scenario.scenario(), now),
+        playback.playing.get_untracked(),
+        playback.slowdown.get_untracked(),
+        state.joint_faults_left().map_or_else(|| "null".to_owned(), |count| count.to_string()),
+        state.last_turn_time().is_some(),
+        state.with_run(|run| now >= run.end_time()),
+    )
+}
+
+fn take_turn(state: &LabState, codes: &str) -> Option<String> {
+    match labs::turn::decode(codes) {
+        Some(actions) => state.take_turn(&actions).err(),
+        None => Some("The projector couldn’t read that. Reload this page.".to_owned()),
+    }
+}
+
+fn revert(state: &LabState, how: &str) {
+    if let Ok(how) = how.parse() {
+        state.revert_joint_run(how);
+    }
+}
+
+fn join(state: &LabState, send: Function) {
+    state.join_joint_run(move |action| drop(send.call1(&JsValue::NULL, &labs::encode_action(action).into())));
+}
+
+fn follow(state: &LabState, code: &str, is_playing: bool, slowdown: u32) -> bool {
+    decode_run(state.lab(), code)
+        .map(|(scenario, at)| state.follow_joint_run(&scenario, at, is_playing, slowdown))
+        .is_ok()
+}
