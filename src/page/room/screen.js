@@ -294,9 +294,9 @@ const update = () => {
   if (answers.isConnected) drawAnswers();
   dressed.then(draw);
   obey();
-  const joint = JSON.stringify([lead.view?.waiting, lead.desk.handover]);
-  if (joint !== known) look();
-  known = joint;
+  const before = known;
+  known = JSON.stringify([lead.view?.waiting, lead.desk.handover]);
+  if (known !== before) look();
 };
 onChange(update);
 if (self.get().back && !resets) {
