@@ -54,9 +54,12 @@ pub(crate) enum JointRole {
         /// How many turns with a fault the room has after that.
         faults_max: Option<u32>,
     },
-    /// It shows the author's run. Its own actions go to this function, which returns whether it took them.
-    Participant(Rc<dyn Fn(&LabState, &Action<Op>) -> bool>),
+    /// It shows the author's run. Its own actions are only proposed.
+    Participant(Rc<ProposeAction>),
 }
+
+/// Sends an action to a joint run's author, and returns whether it could be sent.
+type ProposeAction = dyn Fn(&LabState, &Action<Op>) -> bool;
 
 /// What the reader is looking at.
 #[derive(Default)]
