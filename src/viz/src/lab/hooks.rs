@@ -26,15 +26,19 @@ impl ControlHooks {
             after_update: on_snapshot_change,
             headline,
             event_to_explain: event_for_sentence,
+            with_client_names,
             announce: tell,
         }
     }
 }
 
 impl LabState {
-    /// Rewrites a generated sentence in the lesson's terms.
+    /// Rewrites a generated sentence in the lesson's terms. Returns it unchanged until the hooks have loaded.
     pub fn in_lesson_terms(&self, text: &str, names: &[String]) -> String {
-        with_client_names(text, names, &self.lesson_text.stake.people)
+        self.hooks.get().map_or_else(
+            || text.to_owned(),
+            |rest| (rest.with_client_names)(text, names, &self.lesson_text.stake.people),
+        )
     }
 
     /// Like [`Self::in_lesson_terms`], for a caller that doesn't have the names at hand.

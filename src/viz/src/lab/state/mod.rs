@@ -311,6 +311,9 @@ pub(crate) struct ControlHooks {
     pub(crate) headline: fn(&LabState, Time) -> Option<Headline>,
     /// Returns the event for a lesson's sentence, or else for the run's headline.
     pub(super) event_to_explain: fn(&LabState, Option<&LessonSentence>) -> Option<EventId>,
+    /// Rewrites a sentence in the lesson's terms, given the process names. Calling it directly would add 9 KB to the
+    /// first chunk.
+    pub(super) with_client_names: fn(&str, &[String], &labs::People) -> String,
     /// Announces to screen readers what happened between two snapshots.
     pub(crate) announce: Announce,
 }
