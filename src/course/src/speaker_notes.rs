@@ -22,6 +22,7 @@ fn remove_from(page: &mut Page) {
                 notes.ask.clear();
                 notes.show.clear();
                 notes.warn.clear();
+                notes.game.clear();
             }
             Block::Prediction(prediction) => {
                 predicted_labs.insert(prediction.figure_id.clone());

@@ -2,11 +2,15 @@
 //!
 //! The room's server and the projector's window both read turns with [`decode`], so neither relies on the other's check.
 
+use core::ops::RangeInclusive;
+
 use model::Op;
 use sim::Action;
 
 use crate::decode_action;
 
+/// The limits that a game can set on the room's faults.
+pub const FAULT_LIMITS: RangeInclusive<u32> = 1..=10;
 /// The most links that one turn can cut or heal one by one.
 pub const LINKS_MAX: usize = 64;
 /// Stands between the codes of a turn's actions.

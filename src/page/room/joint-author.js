@@ -25,9 +25,10 @@ let [retryAt, nextTurnAt, publishedAt] = [0, 0, 0];
 let published = '';
 let isReverted = false;
 const status = make('p', { class: 'room-scissors' });
+const goalLine = make('p', { class: 'room-goal' });
 
 /** @param {Handover} handover @param {(plate: HTMLElement) => void} show */
-const open = async ({ id, plate: plateId }, show) => {
+const open = async ({ id, plate: plateId, goal }, show) => {
   const plate = plateOf(plateId);
   if (!plate) return decide({ handover: undefined });
   show(plate);
@@ -39,23 +40,33 @@ const open = async ({ id, plate: plateId }, show) => {
   else [joint, turns] = [undefined, undefined];
   led = { id, plate, app, since: earlier?.since ?? app.start_joint_run(plate) };
   plate.querySelector('.plate-title')?.before(status);
+  goalLine.textContent = goal ?? '';
+  if (goal) plate.querySelector('.plate-head')?.after(goalLine);
 };
 
 const close = () => {
   led?.app.leave_joint_run(led.plate);
   status.remove();
+  goalLine.remove();
   [led, joint, turns] = [undefined, undefined, undefined];
 };
 
-/** Applies the first turn that waits, if the room has had time to see the last. @param {NonNullable<typeof led>} led */
-const takeNextTurn = ({ app, plate }) => {
-  const last = turns?.last ?? {};
-  const turn = lead.view?.waiting?.find(({ seat, n, round }) => round === joint?.round && n > (last[seat]?.n ?? 0));
-  if (!joint || !turn || Date.now() < nextTurnAt) return false;
-  const refusal = app.take_turn(plate, turn.acts);
-  turns = { ...turns, last: { ...last, [turn.seat]: { n: turn.n, refusal } } };
-  if (refusal === undefined) [lastTurn, nextTurnAt] = [turn.n, Date.now() + TURN_GAP_MS[joint.open]];
-  return true;
+/**
+ * Applies the first turn that waits, if the room has had time to see the last, and refuses at once those that can't act any more.
+ * Returns whether any was settled.
+ * @param {NonNullable<typeof led>} led @param {Joint} joint
+ */
+const settleTurns = ({ app, plate }, { round, open }) => {
+  const before = turns;
+  for (const turn of lead.view?.waiting ?? []) {
+    if (turn.round !== round || turn.n <= (turns?.last[turn.seat]?.n ?? 0)) continue;
+    const isDue = Date.now() >= nextTurnAt;
+    const refusal = app.take_turn(plate, turn.acts, isDue);
+    if (refusal === undefined && !isDue) continue;
+    turns = { ...turns, last: { ...turns?.last, [turn.seat]: { n: turn.n, refusal } } };
+    if (refusal === undefined) [lastTurn, nextTurnAt] = [turn.n, Date.now() + TURN_GAP_MS[open]];
+  }
+  return turns !== before;
 };
 
 /** @param {NonNullable<typeof led>} led @param {Handover} handover */
@@ -79,9 +90,10 @@ const describe = ({ app, plate, since }, { holder, ...handover }) => {
 /** @param {Joint} joint */
 const statusText = ({ open, isHeld, faultsLeft }) => {
   const waiting = lead.view?.waiting?.length ?? 0;
+  const number = (lead.view?.hands?.indexOf(turns?.holder ?? '') ?? -1) + 1;
   const who = {
     room: 'Everyone has the scissors',
-    one: isHeld ? 'One of you has the scissors' : 'Who wants the scissors? Raise your hand on your screen',
+    one: isHeld ? `${number > 0 ? `Number ${number}` : 'One of you'} has the scissors` : 'Who wants the scissors?',
     nobody: 'The presenter has the scissors',
   }[open];
   const left = faultsLeft !== undefined && `${counted(faultsLeft, 'fault', 'faults')} left`;
@@ -109,7 +121,7 @@ export const leadJointRun = (show) => {
     return { joint: joint && { ...joint, plays: false }, turns };
 
   describe(led, handover);
-  if (takeNextTurn(led)) describe(led, handover);
+  if (joint && settleTurns(led, joint)) describe(led, handover);
   if (joint && status.textContent !== statusText(joint)) status.textContent = statusText(joint);
   return { joint, turns };
 };

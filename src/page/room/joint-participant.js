@@ -31,13 +31,14 @@ const obstacle = ({ you, unseated }, joint) => {
     return joint.isHeld ? 'Someone else has the scissors.' : 'Who wants the scissors?';
   }
   if (joint.isOver) return 'The run is over. The presenter can start it again.';
-  return joint.plays ? '' : 'Paused. You can act when it plays on.';
+  if (joint.plays) return '';
+  return you?.holds ? 'Paused. The scissors are yours when it plays on.' : 'Paused. You can act when it plays on.';
 };
 
 /** @param {Joint} joint */
 const invitation = ({ faultsLeft }) =>
   faultsLeft === 0
-    ? [make('b', {}, 'No faults are left.'), ' You can still repair.']
+    ? [make('b', {}, 'No faults are left.'), ' You can still heal links, or press a machine to restart it.']
     : [
         make('b', {}, 'You have the scissors.'),
         ' Drag across links, or press a machine.',
@@ -74,10 +75,19 @@ export const jointParticipant = (stopFollowing) => {
     'is-main',
   );
   // The lab itself handles `data-do`.
-  const heal = make('button', { type: 'button', class: 'btn', 'data-do': 'heal' }, 'Heal all');
+  const heal = make('button', { type: 'button', class: 'btn', 'data-do': 'heal' }, 'Heal links');
   const keep = button('Keep this run', stopFollowing);
   keep.dataset.do = 'share';
-  const bar = make('div', { class: 'room-turn' }, make('h1', { class: 'vh' }, 'The room’s cluster'), says, raise, heal, keep);
+  const goal = make('p', { class: 'room-goal' });
+  const bar = make(
+    'div',
+    { class: 'room-turn' },
+    make('h1', { class: 'vh' }, 'The room’s cluster'),
+    says,
+    raise,
+    heal,
+    keep,
+  );
 
   /** @param {string} text */
   const tell = (text) => {
@@ -111,6 +121,11 @@ export const jointParticipant = (stopFollowing) => {
     put(says, ...(text ? [make('b', {}, text)] : invitation(joint)));
     raise.hidden = joint.open !== 'one' || Boolean(trouble) || Boolean(room.you?.holds) || raised.get() === joint.id;
     heal.hidden = Boolean(blocked);
+    put(goal, joint.goal);
+    // A machine's menu would offer what can't be done.
+    if (blocked)
+      shown.plate.querySelector('.chosen [data-do="dismiss"]')?.dispatchEvent(new Event('click', { bubbles: true }));
+    shown.plate.toggleAttribute('data-blocked', Boolean(blocked));
     keep.hidden = Boolean(trouble) || (joint.open !== 'nobody' && !joint.isOver);
   };
 
@@ -210,6 +225,7 @@ export const jointParticipant = (stopFollowing) => {
     turnPost.drop();
     shown.app?.leave_joint_run(shown.plate);
     cover(shown.plate, false);
+    goal.remove();
     [shown, pending, followed, problem, news, isSilent] = [undefined, undefined, '', '', '', false];
   };
 
@@ -224,6 +240,7 @@ export const jointParticipant = (stopFollowing) => {
       if (plate !== shown?.plate) leave();
       if (plate && joint && !shown) {
         shown = { plate };
+        plate.querySelector('.plate-head')?.after(goal);
         plate.append(bar);
         cover(plate, true);
         join(shown, joint);

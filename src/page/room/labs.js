@@ -63,7 +63,7 @@ const remote = () => withChunk('remote');
  * @typedef {object} JointCode `viz::live::joint` describes these.
  * @property {(plate: HTMLElement) => number} start_joint_run
  * @property {(plate: HTMLElement, since: number, faults: number) => string} lead_joint_run
- * @property {(plate: HTMLElement, acts: string) => string | undefined} take_turn
+ * @property {(plate: HTMLElement, acts: string, isDue: boolean) => string | undefined} take_turn
  * @property {(plate: HTMLElement, how: string) => void} revert_joint_run
  * @property {(plate: HTMLElement, send: (act: string) => void) => void} join_joint_run
  * @property {(plate: HTMLElement, code: string, plays: boolean, slowdown: number) => boolean} follow_joint_run

@@ -11,7 +11,7 @@
 /** @typedef {{ plate: string, faults: number, name?: string, run?: number, says?: string }} Done */
 
 /** @typedef {'room' | 'one' | 'nobody'} Access Who may act on a joint run. */
-/** @typedef {{ id: number, page: string, plate: string, open: Access, holder?: string }} Handover The presenter's decision to give a lab to the room. */
+/** @typedef {{ id: number, page: string, plate: string, open: Access, holder?: string, goal?: string }} Handover The presenter's decision to give a lab to the room. */
 /** @typedef {{ code: string, plays: boolean, slowdown: number, faultsLeft?: number, canUndo: boolean, isOver: boolean }} RunState */
 /** @typedef {{ n: number, refusal?: string }} Outcome What the projector made of a turn. */
 /** @typedef {{ holder?: string, last: Record<string, Outcome> }} Turns By seat. */
@@ -45,6 +45,7 @@
  * @property {Done[]} [done]
  * @property {string[]} [crowded]
  * @property {(Turn & { seat: string })[]} [waiting]
+ * @property {string[]} [hands]
  * @property {Desk} [desk]
  * @property {Screen} [screen]
  */

@@ -35,6 +35,7 @@ const draw = () => {
   for (const row of all('main > .beside')) {
     const isEmpty = all(':scope > :not(.text), :scope > .text > *', row).every((one) => one.matches('.is-off-track'));
     row.classList.toggle('is-off-track', isEmpty);
+    row.classList.toggle('has-no-lab', row.querySelector(':scope > .place.is-off-track') !== null);
   }
   if (!duration) return;
   duration.textContent = plan ? `About ${counted(plan.minutes, 'minute', 'minutes')}` : ownDuration;

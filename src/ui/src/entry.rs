@@ -251,8 +251,8 @@ pub fn lead_joint_run(figure: &HtmlElement, since: f64, faults_max: u32) -> Stri
 
 /// See [`JointChunk::take_turn`].
 #[wasm_bindgen]
-pub fn take_turn(figure: &HtmlElement, codes: &str) -> Option<String> {
-    with_joint_chunk(figure, |chunk, state| (chunk.take_turn)(state, codes))
+pub fn take_turn(figure: &HtmlElement, codes: &str, is_due: bool) -> Option<String> {
+    with_joint_chunk(figure, |chunk, state| (chunk.take_turn)(state, codes, is_due))
 }
 
 /// See [`JointChunk::revert`].

@@ -100,7 +100,7 @@ fn block_html(block: &mut Block) -> Vec<&mut String> {
         Block::Prediction(prediction) => {
             prediction.choices.iter_mut().chain([&mut prediction.question, &mut prediction.explanation]).collect()
         }
-        Block::Notes(notes) => vec![&mut notes.ask, &mut notes.show, &mut notes.warn],
+        Block::Notes(notes) => vec![&mut notes.ask, &mut notes.show, &mut notes.warn, &mut notes.game],
         Block::History(_) => Vec::new(),
         Block::Worksheet(worksheet) => worksheet_html(worksheet),
     }

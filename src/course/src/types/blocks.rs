@@ -99,12 +99,16 @@ pub struct SpeakerNotes {
     pub show: String,
     /// Common mistakes and pitfalls.
     pub warn: String,
+    /// A goal for the room, which then acts on the projected lab.
+    pub game: String,
+    /// How many faults the game allows, if they are limited.
+    pub faults: Option<u32>,
     pub line: usize,
 }
 
 impl SpeakerNotes {
     /// Returns false if only the minutes are left. See [`crate::Course::remove_speaker_notes`].
     pub fn has_text(&self) -> bool {
-        [&self.ask, &self.show, &self.warn].iter().any(|text| !text.is_empty())
+        [&self.ask, &self.show, &self.warn, &self.game].iter().any(|text| !text.is_empty())
     }
 }

@@ -190,7 +190,17 @@ fn a_recall_is_about_an_earlier_lesson() {
 
 #[test]
 fn speaker_notes_need_text_and_plausible_minutes() {
-    assert_error("ask = \"Who leads?\"\n", "", "56: these notes are empty; add `ask`, `show` or `warn`");
+    assert_error("ask = \"Who leads?\"\n", "", "56: these notes are empty; add `ask`, `show`, `warn` or `game`");
+    assert_error(
+        "ask = \"Who leads?\"\n",
+        "ask = \"Who leads?\"\nfaults = 2\n",
+        "59: `faults` limits a game, but these notes have none; add `game`, with its goal",
+    );
+    assert_error(
+        "ask = \"Who leads?\"\n",
+        "game = \"Stop it.\"\nfaults = 0\n",
+        "59: a game can't have `faults = 0`; write 1 to 10, or leave it out for no limit",
+    );
     assert_error(
         "minutes = 10\nask",
         "minutes = 0\nask",

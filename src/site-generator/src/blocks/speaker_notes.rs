@@ -2,6 +2,7 @@
 
 use course::SpeakerNotes;
 use maud::{Markup, html};
+use model::words::count_with_noun;
 
 use crate::components::text::lesson_html;
 
@@ -9,6 +10,12 @@ pub(crate) fn render(notes: &SpeakerNotes) -> Markup {
     html! {
         aside.speaker role="note" {
             b { (notes.minutes) " min" }
+            @if !notes.game.is_empty() {
+                p {
+                    b { "Game" } " " span data-goal { (lesson_html(&notes.game)) }
+                    @if let Some(faults) = notes.faults { " The room has " (count_with_noun(faults.into(), "fault")) "." }
+                }
+            }
             @for (label, text) in [("Ask", &notes.ask), ("Show", &notes.show), ("Mind", &notes.warn)] {
                 @if !text.is_empty() { p { b { (label) } " " (lesson_html(text)) } }
             }

@@ -71,6 +71,8 @@ pub(super) fn course() -> Course {
                         ask: "Who?".into(),
                         show: String::new(),
                         warn: String::new(),
+                        game: String::new(),
+                        faults: None,
                         line: 9,
                     }),
                 ],

@@ -56,6 +56,7 @@ pub(crate) fn render_status_line(state: &LabState) -> Markup {
         state.last_reached_goal_text().filter(|_| !notice.is_empty() && broken.is_none() && outcome.is_none());
     let asks = state.event_to_explain(lessons.filter(|sentence| broken.is_none() || !sentence.why.is_empty()));
     let has_just_acted = outcome.is_none()
+        && !state.follows_joint_run()
         && !state.playback.playing.get()
         && state.with_script(|script| script.iter().any(|act| act.by == Initiator::Reader && act.at == now));
     let promise = broken.filter(|_| notice.is_empty()).map(|invariant| state.promise_name(invariant));
@@ -114,8 +115,8 @@ fn render_effect(state: &LabState, effect: &EffectSummary, headline: Option<&Hea
     // A violation is told in full, even if nothing else fits.
     if let Some((headline, invariant)) = headline.and_then(|headline| Some((headline, headline.violated_invariant?))) {
         let is_readers = effect.broken_invariants.contains(&invariant);
-        let (lead, name) =
-            (if is_readers { "You broke a promise:" } else { BROKEN_PROMISE }, state.promise_name(invariant));
+        let lead = &*state.in_lesson_terms(if is_readers { "You broke a promise:" } else { BROKEN_PROMISE }, &[]);
+        let name = state.promise_name(invariant);
         let (text, shows_effect) = (told(headline), |all: &str| !is_readers && letters_with(all) <= LETTERS_MAX);
         let all = [lead, &name, &text].concat();
         return html! {

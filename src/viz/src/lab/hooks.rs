@@ -26,7 +26,7 @@ impl ControlHooks {
             after_update: on_snapshot_change,
             headline,
             event_to_explain: event_for_sentence,
-            with_client_names,
+            in_lesson_terms,
             announce: tell,
         }
     }
@@ -35,10 +35,7 @@ impl ControlHooks {
 impl LabState {
     /// Rewrites a generated sentence in the lesson's terms. Returns it unchanged until the hooks have loaded.
     pub fn in_lesson_terms(&self, text: &str, names: &[String]) -> String {
-        self.hooks.get().map_or_else(
-            || text.to_owned(),
-            |rest| (rest.with_client_names)(text, names, &self.lesson_text.stake.people),
-        )
+        self.hooks.get().map_or_else(|| text.to_owned(), |rest| (rest.in_lesson_terms)(self, text, names))
     }
 
     /// Like [`Self::in_lesson_terms`], for a caller that doesn't have the names at hand.
@@ -76,6 +73,21 @@ impl LabState {
     pub(crate) fn event_to_explain(&self, sentence: Option<&LessonSentence>) -> Option<EventId> {
         self.hooks.get().and_then(|rest| (rest.event_to_explain)(self, sentence))
     }
+}
+
+/// In a joint run everybody reads the same sentence, whoever has acted, so it says "we" instead of "you".
+fn in_lesson_terms(state: &LabState, text: &str, names: &[String]) -> String {
+    const PRONOUNS: [(&str, &str); 4] = [("You", "We"), ("you", "we"), ("Your", "Our"), ("your", "our")];
+    let text = with_client_names(text, names, &state.lesson_text.stake.people);
+    if !state.is_in_joint_run() {
+        return text;
+    }
+    let is_gap = |letter: char| !letter.is_ascii_alphabetic();
+    let pieces = text.split_inclusive(is_gap).flat_map(|piece| {
+        let word = piece.trim_end_matches(is_gap);
+        [PRONOUNS.iter().find(|(second, _)| *second == word).map_or(word, |(_, first)| first), &piece[word.len()..]]
+    });
+    pieces.collect()
 }
 
 /// Whether the run is the lesson's, with nothing changed.

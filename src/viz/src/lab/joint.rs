@@ -87,13 +87,13 @@ impl LabState {
         self.reader_action_times(|_| true).pop()
     }
 
-    /// Applies a participant's turn now, in place of any turns that were rewound.
+    /// Checks whether a participant's turn would be accepted now.
     ///
     /// # Errors
-    /// A sentence for the participant. The run is then unchanged.
-    pub fn take_turn(&self, actions: &[Action<Op>]) -> Result<(), String> {
+    /// A sentence for the participant.
+    pub fn check_turn(&self, actions: &[Action<Op>]) -> Result<(), String> {
         if self.joint_faults_left() == Some(0) && actions.iter().any(Action::is_fault) {
-            return Err("The room has used all its faults.".to_owned());
+            return Err("No faults were left for your turn.".to_owned());
         }
         if self.with_script(<[_]>::len) + actions.len() > SCRIPT_ACTIONS_MAX {
             return Err("This run can’t hold any more actions.".to_owned());
@@ -102,6 +102,15 @@ impl LabState {
         if refusals.len() == actions.len() {
             return Err(refusals.pop().unwrap_or_default());
         }
+        Ok(())
+    }
+
+    /// Applies a participant's turn now, in place of any turns that were rewound.
+    ///
+    /// # Errors
+    /// As for [`Self::check_turn`]. The run is then unchanged.
+    pub fn take_turn(&self, actions: &[Action<Op>]) -> Result<(), String> {
+        self.check_turn(actions)?;
         // Acting in the past would start a branch, and a run has only so many.
         let now = self.now();
         if self.with_run(|run| now < run.simulated_until()) {

@@ -14,8 +14,8 @@ pub struct JointChunk {
     pub start: fn(&LabState) -> f64,
     /// Makes the lab the author since a moment, with a limit on faults unless that is 0. Returns the run's state as JSON.
     pub lead: fn(&LabState, f64, u32) -> String,
-    /// Applies an encoded turn, or returns why it is refused.
-    pub take_turn: fn(&LabState, &str) -> Option<String>,
+    /// Returns why an encoded turn is refused, if it is. Otherwise applies it, if the flag says that it is due.
+    pub take_turn: fn(&LabState, &str, bool) -> Option<String>,
     /// Goes back in the way that has this name.
     pub revert: fn(&LabState, &str),
     /// Makes the lab a participant, which calls the function with the code of each action.
@@ -50,9 +50,10 @@ fn lead(state: &LabState, since: f64, faults_max: u32) -> String {
     )
 }
 
-fn take_turn(state: &LabState, codes: &str) -> Option<String> {
+fn take_turn(state: &LabState, codes: &str, is_due: bool) -> Option<String> {
     match labs::turn::decode(codes) {
-        Some(actions) => state.take_turn(&actions).err(),
+        Some(actions) if is_due => state.take_turn(&actions).err(),
+        Some(actions) => state.check_turn(&actions).err(),
         None => Some("The projector couldn’t read that. Reload this page.".to_owned()),
     }
 }

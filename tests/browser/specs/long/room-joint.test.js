@@ -58,9 +58,9 @@ describe('a joint run', () => {
     await own.root.locator('.chosen [data-do="crash"]').click();
     ownLink = await linkOf(second, LAB);
     await desk.keyboard.press('PageDown');
-    await says(desk.locator('[data-shows]'), 'Lab 18·1');
-    await desk.locator('[data-keeps="faults"]').selectOption('2');
-    await press('To everyone');
+    await says(desk.locator('[data-next-section]'), 'When the network heals');
+    await desk.keyboard.press('PageDown');
+    await button(desk.locator('[aria-current]'), 'Start the game').click();
     await says(line(second), 'The room is cutting one cluster.');
     assert.equal((await faultsOf(second, LAB)).down, 'B');
     await button(second, 'Join in').click();
@@ -74,6 +74,7 @@ describe('a joint run', () => {
       );
     }
     await says(projector.locator('.is-filling .room-scissors'), 'Everyone has the scissors · 2 faults left');
+    for (const page of everyone) await says(page.locator('.room-goal'), 'Stop the writes');
     assert.deepEqual(await findings(desk), []);
     await showFaults(everyone, LAB, '');
   });
@@ -94,9 +95,9 @@ describe('a joint run', () => {
 
     await cutBetween(first, 'B', 'C');
     await showFaults(everyone, LAB, '', true);
-    for (const page of everyone) await says(page.locator(`#${LAB} .now-line`), /you/i);
+    for (const page of everyone) await says(page.locator(`#${LAB} .now-line`), /\b(we|our)\b/i);
     await actOn(second, 'D', 'crash');
-    await says(turnLine(second), 'The room has used all its faults.');
+    await says(turnLine(second), 'No faults were left for your turn.');
     await says(line(first), 'Following the room');
   });
 
@@ -108,7 +109,7 @@ describe('a joint run', () => {
     const link = await linkOf(second, LAB);
     await second.locator('.is-joint').focus();
     for (const key of ['Space', 'Home', 'ArrowRight', 'w', 'h']) await second.keyboard.press(key);
-    await button(first, 'Heal all').waitFor({ state: 'hidden' });
+    await button(first, 'Heal links').waitFor({ state: 'hidden' });
     assert.equal(await linkOf(second, LAB), link);
     assert.equal(await second.locator('.is-joint .is-play.is-on').count(), 0);
   });
@@ -149,8 +150,9 @@ describe('a joint run', () => {
     }
     await press('Number 2');
     await says(turnLine(first), 'Someone else has the scissors.');
+    await says(projector.locator('.room-scissors'), 'Number 2 has the scissors');
     await isOpen(second);
-    await actOn(first, 'B', 'crash');
+    await cutBetween(first, 'B', 'C');
     await actOn(second, 'C', 'crash');
     await showFaults(everyone, LAB, 'C');
   });
@@ -180,6 +182,7 @@ describe('a joint run', () => {
   });
 
   test('the votes of each round can be saved, also after the room has closed', async () => {
+    await press('Back');
     const poll = desk.locator('[data-ask="electing-a-leader/who-leads"]');
     await button(poll, 'Ask everyone').click();
     await button(first, 'Answer').click();
@@ -187,8 +190,17 @@ describe('a joint run', () => {
     await counted(poll, [1, 0, 0, 0]);
     await button(poll, 'Talk, then ask again').click();
     await says(first.locator('.room-ask h1'), 'Talk to your neighbour');
+    // The presenter hears of this vote only after the reveal.
+    let hear;
+    const heard = new Promise((resolve) => (hear = resolve));
+    await presenter.context.route('**/room?*', (route) => heard.then(() => route.continue()).catch(() => {}));
+    for (const page of [desk, projector]) await page.evaluate(() => dispatchEvent(new Event('online')));
     await answer(first, 'c');
-    await counted(poll, [0, 0, 1, 0]);
+    await says(first.locator('.room-fate'), 'Your answer is in');
+    await button(poll, 'Play to reveal the answer').click();
+    await counted(first.locator('.room-ask'), [0, 0, 0, 0]);
+    hear();
+    await counted(first.locator('.room-ask'), [0, 0, 1, 0]);
     for (const name of ['Close the room', 'Yes, close it for everyone']) await press(name);
     await button(desk, 'Open the room').waitFor();
     const [saved] = await Promise.all([desk.waitForEvent('download'), press('Save the votes as CSV')]);

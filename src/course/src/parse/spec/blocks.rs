@@ -42,6 +42,8 @@ pub(crate) struct NotesSpec {
     pub(crate) ask: Option<Spanned<String>>,
     pub(crate) show: Option<Spanned<String>>,
     pub(crate) warn: Option<Spanned<String>>,
+    pub(crate) game: Option<Spanned<String>>,
+    pub(crate) faults: Option<Spanned<u32>>,
 }
 
 /// A `real` block.

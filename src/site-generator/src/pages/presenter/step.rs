@@ -23,7 +23,10 @@ pub(super) fn render(step: &Step, lesson: &Lesson, lesson_url: &str) -> Markup {
             }
             @for question in &step.questions { (poll(question, lesson)) }
             @for challenge in step.figures.iter().filter_map(RoomChallenge::from_figure) { (challenge.render(lesson)) }
-            @for notes in &step.notes { (rebase_links(&speaker_notes::render(notes).into_string(), lesson)) }
+            @for notes in &step.notes {
+                (rebase_links(&speaker_notes::render(notes).into_string(), lesson))
+                @if !notes.game.is_empty() { div data-game=(notes.faults.unwrap_or(0)) {} }
+            }
             @for figure in &step.figures { (show_buttons(figure, lesson, lesson_url)) }
         }
     }

@@ -172,6 +172,8 @@ pub(super) struct Handover {
     pub(super) open: Access,
     /// The seat that may act, with [`Access::One`].
     pub(super) holder: Option<String>,
+    /// The goal of a game, as plain text.
+    pub(super) goal: Option<String>,
 }
 
 /// Who may act on a joint run.

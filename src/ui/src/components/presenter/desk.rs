@@ -108,7 +108,7 @@ fn NextSection(presenter: Presenter) -> impl IntoView {
             <p class="desk-alarm" role="alert" data-doubt>{move || is_confirming().then_some("A question is open. Moving on ends it without its answer.")}</p>
             <div class="group">
                 <DeskButton id="back" on_press=move || presenter.go_back()>"Back"</DeskButton>
-                <DeskButton id="on" on_press=move || presenter.go_forward()>
+                <DeskButton id="on" on_press=move || presenter.go_forward() attr:disabled=move || presenter.upcoming_section_positions().is_empty()>
                     {move || if is_confirming() { "Move on anyway" } else if next.read().2 { "Next lesson" } else { "Next section" }}
                 </DeskButton>
             </div>
@@ -170,7 +170,7 @@ fn Projector(presenter: Presenter) -> impl IntoView {
     };
     let picture = Memo::new(move |_| room.read().picture.clone());
     let has_thumbnail =
-        Memo::new(move |_| is_lab_free.get() && room.read().screen.lab.is_some() && !picture.read().is_empty());
+        Memo::new(move |_| shows_lesson.get() && room.read().screen.lab.is_some() && !picture.read().is_empty());
     let order = move |order| presenter.command_projector(order, |_| {});
     view! {
         <div class="desk-screen">
@@ -178,12 +178,12 @@ fn Projector(presenter: Presenter) -> impl IntoView {
             <p data-shows>{shows}</p>
             <div class="desk-thumbnail" aria-hidden="true" data-thumbnail hidden=move || !has_thumbnail.get() inner_html=picture></div>
             <div class="desk-do">
-                <div class="group" data-drive hidden=move || !shows_lesson.get()>
+                <div class="group" class:is-replaced=move || !is_lab_free.get() data-drive hidden=move || !shows_lesson.get()>
                     <DeskButton id="play" on_press=move || order(ProjectorCommand::Play) attr:disabled=move || room.read().screen.lab.is_none()>
                         {move || if room.read().screen.lab.as_ref().is_some_and(|lab| lab.plays) { "Pause" } else { "Play" }}
                     </DeskButton>
-                    <DeskButton id="up" when=is_lab_free on_press=move || order(ProjectorCommand::Scroll { by: -1 })>"Scroll up"</DeskButton>
-                    <DeskButton id="down" when=is_lab_free on_press=move || order(ProjectorCommand::Scroll { by: 1 })>"Scroll down"</DeskButton>
+                    <DeskButton id="up" on_press=move || order(ProjectorCommand::Scroll { by: -1 })>"Scroll up"</DeskButton>
+                    <DeskButton id="down" on_press=move || order(ProjectorCommand::Scroll { by: 1 })>"Scroll down"</DeskButton>
                 </div>
             </div>
             <Scissors presenter/>

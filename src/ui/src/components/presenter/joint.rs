@@ -1,16 +1,19 @@
 //! Handing the projected lab to the room, and leading the joint run.
 
+use labs::turn::FAULT_LIMITS;
 use leptos::prelude::*;
 use model::words::count_with_noun;
+use viz::dom::events::number_attribute;
+use viz::dom::page::find_all;
+use web_sys::Element;
 
 use super::Presenter;
 use super::button::DeskButton;
 use super::client::{Access, Handover, ProjectorCommand, RoomState};
+use super::notes::text_of;
 use super::timer::unix_time_ms;
+use crate::components::mounting::replace_placeholder;
 use crate::components::widgets::{aria_bool, target_value};
-
-/// The limits on faults that the presenter can choose from.
-const FAULT_LIMITS: [u32; 5] = [1, 2, 3, 5, 10];
 
 fn access(room: &RoomState) -> Option<Access> {
     room.desk.handover.as_ref().map(|handover| handover.open)
@@ -37,6 +40,33 @@ fn describe(room: &RoomState) -> String {
     [who, &left.unwrap_or_default(), state].concat()
 }
 
+/// Returns a new handover of the lab on the projector, if there is one.
+fn of_projected_lab(room: &RoomState) -> Option<Handover> {
+    let (lab, place) = (room.screen.lab.as_ref().filter(|_| room.has_screen)?, room.screen.place.as_ref()?);
+    let (page, plate) = (place.page.clone(), lab.plate.clone());
+    Some(Handover { id: unix_time_ms(), page, plate, open: Access::Room, holder: None, goal: None })
+}
+
+/// Gives each game in a section's notes its button, once. Its placeholder follows the note that has the goal.
+pub(super) fn mount_games(presenter: Presenter, section: &Element) {
+    for placeholder in find_all(section, "[data-game]") {
+        let goal = placeholder.previous_element_sibling().and_then(|note| text_of(&note, "[data-goal]"));
+        let faults = number_attribute(&placeholder, "data-game").unwrap_or(0) as u32;
+        let start = move || match presenter.room.with(of_projected_lab) {
+            Some(handover) => presenter.update_desk(|desk| {
+                desk.clear_shown_content();
+                (desk.handover, desk.faults) = (Some(Handover { goal: goal.clone(), ..handover }), faults);
+            }),
+            None => presenter.status.set("No lab is on the projector. Press Show beside one in the notes.".to_owned()),
+        };
+        let is_ready = move || presenter.room.with(|room| room.has_room() && !room.has_open_question());
+        let is_on = move || presenter.room.read().desk.handover.as_ref().is_some_and(|it| it.goal.is_some());
+        replace_placeholder(Some(placeholder), || {
+            view! { <DeskButton id="game" when=is_ready on_press=start attr:disabled=is_on>"Start the game"</DeskButton> }
+        });
+    }
+}
+
 #[component]
 pub(super) fn Scissors(presenter: Presenter) -> impl IntoView {
     let room = presenter.room;
@@ -47,14 +77,7 @@ pub(super) fn Scissors(presenter: Presenter) -> impl IntoView {
         room.has_room() && (has_lab || room.desk.handover.is_some())
     });
     let hand_to = move |open| {
-        let screen = room.get().screen;
-        let projected = screen.lab.zip(screen.place).map(|(lab, place)| Handover {
-            id: unix_time_ms(),
-            page: place.page,
-            plate: lab.plate,
-            open,
-            holder: None,
-        });
+        let projected = room.with(of_projected_lab);
         presenter.update_desk(|desk| {
             let handover = desk.handover.take().or(projected);
             desk.clear_shown_content();
@@ -71,21 +94,32 @@ pub(super) fn Scissors(presenter: Presenter) -> impl IntoView {
             move |_| presenter.update_desk(|desk| desk.handover.iter_mut().for_each(|it| it.holder = seat.get_value()));
         view! { <button class="btn" type="button" aria-pressed=move || aria_bool(holds()) on:click=choose>{format!("Number {}", index + 1)}</button> }
     };
-    let limits = FAULT_LIMITS.map(|count| view! { <option value=count.to_string()>{count}</option> });
+    let limits = FAULT_LIMITS.map(|count| view! { <option value=count.to_string()>{count}</option> }).collect_view();
     let set_limit = move |event| presenter.update_desk(|desk| desk.faults = target_value(&event).parse().unwrap_or(0));
     let revert = move |how| presenter.command_projector(ProjectorCommand::Revert { how }, |_| {});
     let can_undo = is(|room| room.screen.joint.as_ref().is_some_and(|run| run.can_undo));
     view! {
-        <div class="desk-scissors" role="group" aria-labelledby="desk-scissors" hidden=move || !is_offered.get()>
+        <div class="desk-scissors" class:is-on=is_on role="group" aria-labelledby="desk-scissors" hidden=move || !is_offered.get()>
             <div class="desk-scissors-head">
                 <strong id="desk-scissors">"Hand over the scissors"</strong>
                 <label>
                     "Faults"
                     <select data-keeps="faults" prop:value=move || room.read().desk.faults.to_string() on:change=set_limit>
                         <option value="0">"any"</option>
-                        {limits.collect_view()}
+                        {limits}
                     </select>
                 </label>
+            </div>
+            <p role="status" data-scissors>{Memo::new(move |_| room.with(describe))}</p>
+            <div class="desk-do" data-hands hidden=move || hands.read().is_empty()>{move || hands.get().into_iter().enumerate().map(hand).collect_view()}</div>
+            <div class="desk-do" hidden=move || !is_on.get()>
+                <DeskButton id="joint-play" on_press=move || presenter.command_projector(ProjectorCommand::Play, |_| {})>
+                    {move || if room.read().screen.joint.as_ref().is_some_and(|run| run.plays) { "Pause" } else { "Play" }}
+                </DeskButton>
+                <DeskButton id="undo" on_press=move || revert("undo") attr:disabled=move || !can_undo.get()>"Undo the last action"</DeskButton>
+                <DeskButton id="rewind" on_press=move || revert("rewind")>"Rewind"</DeskButton>
+                <DeskButton id="restart" on_press=move || revert("restart")>"Start again"</DeskButton>
+                <DeskButton id="finish" on_press=move || presenter.update_desk(|desk| desk.handover = None)>"Finish"</DeskButton>
             </div>
             <div class="desk-do">
                 <div class="group">
@@ -93,14 +127,6 @@ pub(super) fn Scissors(presenter: Presenter) -> impl IntoView {
                     <DeskButton id="to-one" on_press=move || hand_to(Access::One) attr:aria-pressed=move || aria_bool(room.with(access) == Some(Access::One))>"To one"</DeskButton>
                     <DeskButton id="take-back" when=is_on on_press=move || hand_to(Access::Nobody) attr:aria-pressed=move || aria_bool(room.with(access) == Some(Access::Nobody))>"Take back"</DeskButton>
                 </div>
-            </div>
-            <p role="status" data-scissors>{Memo::new(move |_| room.with(describe))}</p>
-            <div class="desk-do" data-hands hidden=move || hands.read().is_empty()>{move || hands.get().into_iter().enumerate().map(hand).collect_view()}</div>
-            <div class="desk-do" hidden=move || !is_on.get()>
-                <DeskButton id="undo" on_press=move || revert("undo") attr:disabled=move || !can_undo.get()>"Undo the last action"</DeskButton>
-                <DeskButton id="rewind" on_press=move || revert("rewind")>"Rewind"</DeskButton>
-                <DeskButton id="restart" on_press=move || revert("restart")>"Start again"</DeskButton>
-                <DeskButton id="finish" on_press=move || presenter.update_desk(|desk| desk.handover = None)>"Finish"</DeskButton>
             </div>
         </div>
     }

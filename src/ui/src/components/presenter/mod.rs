@@ -67,7 +67,7 @@ impl Presenter {
     fn send_desk_update(self, order: Option<ProjectorCommand>, change: impl FnOnce(&mut Desk)) {
         let mut desk = Box::new(self.room.read_untracked().desk.clone());
         // The change may end a question, and the server then forgets its counts.
-        desk.votes = votes::including_open_question(&self.room.read_untracked());
+        desk.votes = votes::including_current_question(&self.room.read_untracked());
         change(&mut desk);
         drop(self.send_request(&Request::SetDesk { desk, order }));
     }
@@ -120,6 +120,7 @@ pub(crate) fn mount(client: RoomClient) {
         Effect::new(move || order_lessons(&page, &presenter.notes.read_value(), &track.read()));
         Effect::new(move || update_notes_elements(presenter));
         Effect::new(move || share_plan(presenter, &track.read()));
+        Effect::new(move || votes::count_last_votes(presenter));
         navigation::install_navigation(presenter);
     });
     core::mem::forget(owner);
@@ -194,6 +195,7 @@ fn update_notes_elements(presenter: Presenter) {
     {
         let element = &section.element;
         if presenter.position.get() == Some(nth) && find(element, ".experiments").is_none() {
+            joint::mount_games(presenter, element);
             experiments::mount(presenter, element, nth, attribute(&section.lesson, "data-page"));
         }
         let _ = if presenter.position.get() == Some(nth) {

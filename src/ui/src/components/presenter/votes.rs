@@ -8,7 +8,7 @@ use viz::dom::page::{attribute, find_all, find_in_page};
 
 use super::Presenter;
 use super::button::DeskButton;
-use super::client::{RecordedVotes, RoomState};
+use super::client::{Question, RecordedVotes, RoomState};
 use super::notes::text_of;
 use super::timer::unix_time_ms;
 use crate::components::saving::download;
@@ -16,16 +16,36 @@ use crate::components::saving::download;
 /// The most askings that are kept, so that the desk stays well below what the server takes.
 const RECORDS_MAX: usize = 300;
 
-/// Returns the desk's votes, with the counts of the open question as they stand.
-pub(super) fn including_open_question(room: &RoomState) -> Vec<RecordedVotes> {
+/// Returns the desk's votes, with the counts of the current question as they stand.
+pub(super) fn including_current_question(room: &RoomState) -> Vec<RecordedVotes> {
     let mut votes = room.desk.votes.clone();
-    let open = room.current_question().filter(|_| room.has_open_question());
-    if let Some((asked, (counts, _))) = open.zip(room.live_counts().filter(|(_, answered)| *answered > 0)) {
+    let counts =
+        room.desk.said.as_ref().map(|result| &result.counts[..]).or(room.live_counts().map(|(counts, _)| counts));
+    let is_recorded = |asked: &Question, counts: &[usize]| {
+        room.desk.votes.iter().any(|it| (&it.id, it.round, &it.counts[..]) == (&asked.id, asked.round, counts))
+    };
+    if let Some((asked, counts)) = room.current_question().zip(counts)
+        && counts.iter().any(|&count| count > 0)
+        && !is_recorded(asked, counts)
+    {
         votes.retain(|earlier| (&earlier.id, earlier.round) != (&asked.id, asked.round));
         let (id, round, again) = (asked.id.clone(), asked.round, asked.again);
         votes.push(RecordedVotes { id, round, again, counts: counts.to_vec(), time: unix_time_ms() });
     }
     votes.split_off(votes.len().saturating_sub(RECORDS_MAX))
+}
+
+/// Adds the votes that the server took just before a reveal, but that this window hadn't heard of yet.
+/// A restarted server has fewer votes than were revealed, and is ignored.
+pub(super) fn count_last_votes(presenter: Presenter) {
+    let total = |counts: &[usize]| counts.iter().sum::<usize>();
+    let newer = presenter.room.with(|room| {
+        let (shown, (counts, _)) = (&room.desk.said.as_ref()?.counts, room.live_counts()?);
+        (counts != shown && total(counts) >= total(shown)).then(|| counts.to_vec())
+    });
+    if let Some(counts) = newer {
+        presenter.update_desk(|desk| desk.said.iter_mut().for_each(|result| result.counts.clone_from(&counts)));
+    }
 }
 
 /// Adds the words, which the notes have.
@@ -47,7 +67,7 @@ pub(super) fn SaveVotes(presenter: Presenter) -> impl IntoView {
     let has_votes = move || presenter.room.with(|room| !room.desk.votes.is_empty() || room.server.answered > 0);
     let save = move || {
         let polls: Vec<Poll> =
-            presenter.room.with(including_open_question).into_iter().filter_map(with_words).collect();
+            presenter.room.with(including_current_question).into_iter().filter_map(with_words).collect();
         presenter.status.set(download("votes.csv", "text/csv", &to_csv(&polls)));
     };
     view! { <div class="desk-do"><DeskButton id="votes" when=has_votes on_press=save>"Save the votes as CSV"</DeskButton></div> }

@@ -313,7 +313,7 @@ pub(crate) struct ControlHooks {
     pub(super) event_to_explain: fn(&LabState, Option<&LessonSentence>) -> Option<EventId>,
     /// Rewrites a sentence in the lesson's terms, given the process names. Calling it directly would add 9 KB to the
     /// first chunk.
-    pub(super) with_client_names: fn(&str, &[String], &labs::People) -> String,
+    pub(super) in_lesson_terms: fn(&LabState, &str, &[String]) -> String,
     /// Announces to screen readers what happened between two snapshots.
     pub(crate) announce: Announce,
 }

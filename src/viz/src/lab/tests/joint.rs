@@ -71,7 +71,7 @@ fn a_participant_only_proposes_and_then_shows_the_authors_run_and_sentence() {
         (state.with_run(|run| run.trace_hash()), render_status_line(state).into_string())
     };
     assert_eq!(seen(&participant), seen(&author));
-    assert!(seen(&author).1.contains("crash"), "{}", seen(&author).1);
+    assert!(seen(&author).1.to_lowercase().contains("we crashed"), "{}", seen(&author).1);
 }
 
 #[test]
@@ -81,7 +81,7 @@ fn a_stroke_is_one_fault_and_repairs_are_free() {
     assert_eq!(state.joint_faults_left(), Some(1));
     assert!(turn_at(&state, 1_200, &[Action::Restart(ProcessId(3).into())]).is_err());
     turn_at(&state, 1_300, &[crash(3)]).unwrap();
-    assert_eq!(turn_at(&state, 1_400, &[crash(4)]).unwrap_err(), "The room has used all its faults.");
+    assert_eq!(turn_at(&state, 1_400, &[crash(4)]).unwrap_err(), "No faults were left for your turn.");
     turn_at(&state, 1_500, &[Action::HealAll]).unwrap();
     assert_eq!(turn_times(&state), [1_100, 1_100, 1_300, 1_500].map(ms));
 }
