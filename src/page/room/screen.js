@@ -16,7 +16,6 @@ const ALONE_MS = 8_000;
 const root = document.documentElement;
 const dressed = styled('room.css');
 const { lesson } = document.body.dataset;
-root.classList.add('is-presented');
 const headings = all('main > h2[id], main > .beside h2[id]');
 /**
  * This window's name; the last cue that it began and the last that it finished; where a reset takes it back to; whether a
@@ -248,10 +247,13 @@ const retire = () => {
   if (hasRoom()) return;
   window.name = '';
   note({ read: true });
+  followTrack();
 };
 const attended = () => {
+  const wasReaders = window.name !== NAME;
   window.name = NAME;
   clearTimeout(alone);
+  if (wasReaders) followTrack();
 };
 channel.addEventListener('message', ({ data }) => {
   if (data.ping || data.presenter) attended();
@@ -281,7 +283,9 @@ export const begin = () => {
 const followTrack = () => {
   const here = document.getElementById(section());
   const isAtTop = scrollY === 0;
-  if (!followPlan(lead.desk.plan?.[lesson ?? '']) || !here || isAtTop) return;
+  const plan = window.name === NAME ? lead.desk.plan?.[lesson ?? ''] : undefined;
+  root.classList.toggle('is-presented', window.name === NAME);
+  if (!followPlan(plan) || !here || isAtTop) return;
   uncover(here);
   if (!filling()) visit(here.id);
 };

@@ -144,8 +144,10 @@ describe('a room of 25', () => {
   test('25 cut one cluster and end on one trace, whoever is offline, sleeps or reloads, and across a restart', async (t) => {
     const lab = 'two-leaders';
     const [stray, cutter, crasher, offline, reloads, sleeper, healer] = people;
-    // Twenty-five labs that animate on one machine would measure its processor, not the room.
-    await everyone((page) => page.emulateMedia({ reducedMotion: 'reduce' }));
+    // Real phones have a processor each. Here they share one machine, so all but the one that cuts draw a frame a second.
+    await everyone((page) => page.evaluate(() => {
+      window.requestAnimationFrame = (draw) => setTimeout(() => draw(performance.now()), 1_000);
+    }), people.filter((person) => person !== cutter));
     await button(desk, 'To everyone').click();
     await button(stray.page, 'Join in').click();
     await everyone((page) => says(turnLine(page), 'You have the scissors.'));

@@ -4,7 +4,7 @@ use leptos::prelude::*;
 use web_sys::Element;
 
 use super::Presenter;
-use super::client::{Choice, ProjectedLab, ProjectorCommand, ProseSegment};
+use super::client::{Choice, Desk, ProjectedLab, ProjectorCommand, ProseSegment};
 use crate::components::mounting;
 use crate::components::widgets::aria_bool;
 
@@ -37,20 +37,16 @@ fn Experiments(presenter: Presenter, position: usize, page: String) -> impl Into
     let on = projected_lab_memo(presenter, is_projected, |lab| &lab.on);
     let plate = projected_lab_memo(presenter, is_projected, |lab| &lab.plate);
     let name = projected_lab_memo(presenter, is_projected, |lab| &lab.name);
-    // A press would end a question that has had no answer.
-    let is_asking = Memo::new(move |_| presenter.room.read().has_open_question());
+    // A press would end a question that has had no answer, or replace the run that the room is making.
+    let is_busy =
+        Memo::new(move |_| presenter.room.with(|room| room.has_open_question() || room.desk.handover.is_some()));
     let button = move |Choice { words, nth }| {
         let press = move |_| {
             let (page, plate) = (page.get_value(), plate.get());
-            presenter.command_projector(ProjectorCommand::Press { page, plate, nth }, |desk| {
-                // The room keeps the lab while the presenter experiments with it.
-                let handover = desk.handover.take();
-                desk.clear_shown_content();
-                desk.handover = handover;
-            });
+            presenter.command_projector(ProjectorCommand::Press { page, plate, nth }, Desk::clear_shown_content);
         };
         let is_on = move || on.read().get(nth).copied().flatten().map(aria_bool);
-        view! { <button class="btn" type="button" aria-pressed=is_on disabled=is_asking on:click=press>{words}</button> }
+        view! { <button class="btn" type="button" aria-pressed=is_on disabled=is_busy on:click=press>{words}</button> }
     };
     let piece = move |piece| match piece {
         ProseSegment::Text(text) => text.into_any(),
