@@ -158,6 +158,18 @@ describe('presenting', () => {
     await context.close();
   });
 
+  test('the projector hides what the track skips, until the presenter has left', async () => {
+    const { page, context } = await visit(browser, site.at('presenter/#track-1'));
+    await page.locator('.is-skipped').first().waitFor();
+    const [room] = await Promise.all([context.waitForEvent('page'), page.getByRole('link', { name: 'Silence is all there is' }).click()]);
+    await room.locator('#your-turn.is-off-track').waitFor({ state: 'attached' });
+    assert.equal(await room.locator('#hold-two-leaders').isVisible(), false);
+    await page.goto(site.at('glossary/'));
+    await room.locator('#hold-two-leaders').waitFor();
+    await room.getByText('About 45 minutes').waitFor();
+    await context.close();
+  });
+
   test('it notices that the projector’s window was closed, and opens it again where it was', async () => {
     const { page, context } = await visit(browser, site.at('presenter/#electing-a-leader'));
     const open = async (control) => (await Promise.all([context.waitForEvent('page'), control.click()]))[0];
