@@ -38,7 +38,7 @@ const open = async ({ id, plate: plateId, goal }, show) => {
   const earlier = joint?.id === id ? joint : undefined;
   if (earlier) await restart(plate, earlier.code);
   else [joint, turns] = [undefined, undefined];
-  led = { id, plate, app, since: earlier?.since ?? app.start_joint_run(plate) };
+  led = { id, plate, app, since: earlier?.since ?? app.start_joint_run(plate, Boolean(goal)) };
   plate.querySelector('.plate-title')?.before(status);
   goalLine.textContent = goal ?? '';
   if (goal) plate.querySelector('.plate-head')?.after(goalLine);

@@ -36,14 +36,19 @@ const obstacle = ({ you, unseated }, joint) => {
 };
 
 /** @param {Joint} joint */
-const invitation = ({ faultsLeft }) =>
-  faultsLeft === 0
-    ? [make('b', {}, 'No faults are left.'), ' You can still heal links, or press a machine to restart it.']
-    : [
-        make('b', {}, 'You have the scissors.'),
-        ' Drag across links, or press a machine.',
-        faultsLeft !== undefined && ` ${counted(faultsLeft, 'fault', 'faults')} left.`,
-      ];
+const invitation = ({ faultsLeft, goal }) => {
+  const repairs = ' You can still heal links, or press a machine to restart it.';
+  if (faultsLeft === 0) return [make('b', {}, 'No faults are left.'), goal ? ' Did it work?' : repairs];
+  const left = faultsLeft !== undefined && ` ${counted(faultsLeft, 'fault', 'faults')} left.`;
+  return [make('b', {}, 'You have the scissors.'), ' Drag across links, or press a machine.', left];
+};
+
+/** @param {HTMLElement} plate */
+const closeMenu = (plate) =>
+  plate.querySelector('.chosen [data-do="dismiss"]')?.dispatchEvent(new Event('click', { bubbles: true }));
+
+/** @param {HTMLElement} plate */
+const challengeGoal = (plate) => document.querySelector(`[data-challenge="${plate.id}"] h3`)?.textContent ?? '';
 
 /** @param {() => void} stopFollowing */
 export const jointParticipant = (stopFollowing) => {
@@ -121,10 +126,9 @@ export const jointParticipant = (stopFollowing) => {
     put(says, ...(text ? [make('b', {}, text)] : invitation(joint)));
     raise.hidden = joint.open !== 'one' || Boolean(trouble) || Boolean(room.you?.holds) || raised.get() === joint.id;
     heal.hidden = Boolean(blocked);
-    put(goal, joint.goal);
+    put(goal, joint.goal ?? challengeGoal(shown.plate));
     // A machine's menu would offer what can't be done.
-    if (blocked)
-      shown.plate.querySelector('.chosen [data-do="dismiss"]')?.dispatchEvent(new Event('click', { bubbles: true }));
+    if (blocked) closeMenu(shown.plate);
     shown.plate.toggleAttribute('data-blocked', Boolean(blocked));
     keep.hidden = Boolean(trouble) || (joint.open !== 'nobody' && !joint.isOver);
   };
@@ -170,9 +174,13 @@ export const jointParticipant = (stopFollowing) => {
     if (!shown?.app || state === followed) return;
     const { app, plate } = shown;
     [followed, isSilent] = [state, false];
+    const menu = () => plate.querySelector('.chosen')?.textContent;
+    const offered = menu();
     problem = app.follow_joint_run(plate, code, plays, slowdown)
       ? ''
       : 'The room’s run doesn’t fit this page. Reload it.';
+    // After someone else's crash, Restart would be under a finger that is on its way to Crash.
+    if (menu() !== offered) closeMenu(plate);
     if (!problem) keepShown(plate.id, code, app.run_changes(plate));
     clearTimeout(silence);
     if (!plays) return;

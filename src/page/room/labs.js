@@ -61,7 +61,7 @@ const remote = () => withChunk('remote');
 
 /**
  * @typedef {object} JointCode `viz::live::joint` describes these.
- * @property {(plate: HTMLElement) => number} start_joint_run
+ * @property {(plate: HTMLElement, isGame: boolean) => number} start_joint_run
  * @property {(plate: HTMLElement, since: number, faults: number) => string} lead_joint_run
  * @property {(plate: HTMLElement, acts: string, isDue: boolean) => string | undefined} take_turn
  * @property {(plate: HTMLElement, how: string) => void} revert_joint_run

@@ -239,8 +239,8 @@ fn with_joint_chunk<T: Default>(figure: &HtmlElement, call: impl FnOnce(&JointCh
 
 /// See [`JointChunk::start`].
 #[wasm_bindgen]
-pub fn start_joint_run(figure: &HtmlElement) -> f64 {
-    with_joint_chunk(figure, |chunk, state| (chunk.start)(state))
+pub fn start_joint_run(figure: &HtmlElement, is_game: bool) -> f64 {
+    with_joint_chunk(figure, |chunk, state| (chunk.start)(state, is_game))
 }
 
 /// See [`JointChunk::lead`].

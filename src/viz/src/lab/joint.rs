@@ -11,7 +11,7 @@ use reactive_graph::prelude::*;
 use registry::Scenario;
 use sim::{Action, Initiator, Span, Target, Time};
 
-use super::attempt::ChallengeAttempt;
+use super::attempt::{ChallengeAttempt, count_reader_faults};
 use super::state::{JointRole, LabState};
 
 // These three are in real time.
@@ -48,12 +48,16 @@ impl LabState {
     }
 
     /// Makes the run the room's from now on, and plays it: the lesson injects no more faults, and the run lasts long enough
-    /// for a game. A challenge keeps its own script and end.
-    pub fn start_joint_run(&self) {
-        let (mut scenario, now) = (self.scenario.scenario(), self.now());
+    /// for a game. A game first skips to the lesson's last fault or repair. A challenge keeps its own script and end.
+    pub fn start_joint_run(&self, is_game: bool) {
+        let is_request = |it: &Scheduled| matches!(it.action, Action::Request { .. });
+        let mut scenario = self.scenario.scenario();
+        let skipped = scenario.script.iter().filter(|it| is_game && it.by == Initiator::Lesson && !is_request(it));
+        let now = skipped.map(|it| it.at).fold(self.now(), Time::max);
+        self.lead_joint_run(now, None);
         self.clear_scheduled_stop();
         if self.challenge().is_none() {
-            scenario.script.retain(|it| it.at <= now || matches!(it.action, Action::Request { .. }));
+            scenario.script.retain(|it| it.at <= now || is_request(it));
             // With a calendar, the run's length is a setting that its figures depend on.
             if self.snapshot.with_untracked(|snapshot| snapshot.view.calendar.is_none()) {
                 scenario.until = scenario.until.max((now + self.simulated_span(DURATION)).min(RUN_END_MAX));
@@ -74,9 +78,14 @@ impl LabState {
         self.pause();
     }
 
-    /// Returns how many more turns may have a fault, if the presenter has set a limit.
+    /// Returns how many more turns may have a fault, if a challenge or else the presenter has set a limit.
     pub fn joint_faults_left(&self) -> Option<u32> {
         let Some(JointRole::Author { since, faults_max }) = *self.joint_role.borrow() else { return None };
+        if let Some(challenge) = self.challenge()
+            && self.challenge.attempt.with_untracked(ChallengeAttempt::is_checking_goals)
+        {
+            return Some(challenge.fault_budget.saturating_sub(self.with_run(|run| count_reader_faults(run))));
+        }
         let mut times = self.reader_action_times(|it| it.action.is_fault() && since < it.at && it.at <= self.now());
         times.dedup();
         Some(faults_max?.saturating_sub(times.len() as u32))

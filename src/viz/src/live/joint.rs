@@ -10,8 +10,8 @@ use crate::panels::share_link::decode_run;
 
 /// The chunk's functions.
 pub struct JointChunk {
-    /// Gives the run to the room, and returns the moment.
-    pub start: fn(&LabState) -> f64,
+    /// Gives the run to the room, for a game if the flag is set, and returns the moment.
+    pub start: fn(&LabState, bool) -> f64,
     /// Makes the lab the author since a moment, with a limit on faults unless that is 0. Returns the run's state as JSON.
     pub lead: fn(&LabState, f64, u32) -> String,
     /// Returns why an encoded turn is refused, if it is. Otherwise applies it, if the flag says that it is due.
@@ -30,8 +30,8 @@ pub struct JointChunk {
 pub static CHUNK: JointChunk =
     JointChunk { start, lead, take_turn, revert, join, follow, leave: LabState::leave_joint_run };
 
-fn start(state: &LabState) -> f64 {
-    state.start_joint_run();
+fn start(state: &LabState, is_game: bool) -> f64 {
+    state.start_joint_run(is_game);
     state.now().0 as f64
 }
 

@@ -81,8 +81,11 @@ describe('a joint run', () => {
 
   test('a stroke and a crash take turns on every screen, and a repeated request does nothing', async () => {
     const posted = first.waitForRequest((request) => request.method() === 'POST');
+    await second.locator('.is-joint [data-node="E"] circle').first().click({ force: true });
+    await second.locator('.is-joint .chosen [data-do="crash"]').waitFor();
     await actOn(first, 'E', 'crash');
     await showFaults(everyone, LAB, 'E');
+    await second.locator('.is-joint .chosen').waitFor({ state: 'detached' });
     await says(turnLine(first), 'That was your turn.');
     await actOn(second, 'E', 'restart');
     await showFaults(everyone, LAB, '');

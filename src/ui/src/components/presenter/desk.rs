@@ -185,10 +185,10 @@ fn Projector(presenter: Presenter) -> impl IntoView {
                     <DeskButton id="up" on_press=move || order(ProjectorCommand::Scroll { by: -1 })>"Scroll up"</DeskButton>
                     <DeskButton id="down" on_press=move || order(ProjectorCommand::Scroll { by: 1 })>"Scroll down"</DeskButton>
                 </div>
+                <DeskButton id="window" when=is(|room| !room.is_remote && !room.has_screen) on_press=move || presenter.open_projector(None)>"Open the projector’s window"</DeskButton>
             </div>
             <Scissors presenter/>
             <div class="desk-do">
-                <DeskButton id="window" when=is(|room| !room.is_remote && !room.has_screen) on_press=move || presenter.open_projector(None)>"Open the projector’s window"</DeskButton>
                 <DeskButton id="send" when=move || is_lab_free.get() && room.read().has_room() on_press=send_run>"Send this run to everyone"</DeskButton>
                 <DeskButton id="projector" when=is(|room| room.has_screen) on_press=move || order(ProjectorCommand::Projector { on: !room.get().screen.large })
                     attr:aria-pressed=move || aria_bool(room.read().screen.large)>"For a projector"</DeskButton>

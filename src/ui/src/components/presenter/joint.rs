@@ -35,6 +35,7 @@ fn describe(room: &RoomState) -> String {
     let state = match run {
         _ if run.is_over => " The run is over.",
         _ if !run.plays && handover.open != Access::Nobody => " Nobody can act until you press Play.",
+        _ if run.faults_left == Some(0) => " For another try, press Start again.",
         _ => "",
     };
     [who, &left.unwrap_or_default(), state].concat()
@@ -99,7 +100,7 @@ pub(super) fn Scissors(presenter: Presenter) -> impl IntoView {
     let revert = move |how| presenter.command_projector(ProjectorCommand::Revert { how }, |_| {});
     let can_undo = is(|room| room.screen.joint.as_ref().is_some_and(|run| run.can_undo));
     view! {
-        <div class="desk-scissors" class:is-on=is_on role="group" aria-labelledby="desk-scissors" hidden=move || !is_offered.get()>
+        <div class="desk-scissors" class:is-on=move || is_on.get() && room.read().has_screen role="group" aria-labelledby="desk-scissors" hidden=move || !is_offered.get()>
             <div class="desk-scissors-head">
                 <strong id="desk-scissors">"Hand over the scissors"</strong>
                 <label>

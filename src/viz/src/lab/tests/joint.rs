@@ -24,7 +24,7 @@ fn author(faults_max: Option<u32>) -> LabState {
     let state = parted();
     state.seek(ms(1_000));
     state.set_slowdown(5);
-    state.start_joint_run();
+    state.start_joint_run(false);
     state.lead_joint_run(state.now(), faults_max);
     state
 }
@@ -50,6 +50,27 @@ fn the_lesson_stops_cutting_and_the_run_lasts_ten_minutes() {
     assert_eq!(state.with_run(|run| run.end_time()), ms(121_000));
     state.seek(ms(4_000));
     assert!(!state.snapshot.get().view.has_cut_link());
+}
+
+#[test]
+fn a_game_starts_after_the_lessons_last_action() {
+    let state = parted();
+    let last = state.with_script(|script| script.last().unwrap().at);
+    state.start_joint_run(true);
+    assert!(last > Time::ZERO);
+    assert_eq!(state.now(), last);
+}
+
+#[test]
+fn a_challenges_budget_replaces_the_presenters_limit() {
+    let lab = &course_labs().find(|block| block.lab.id == "hold-two-leaders").unwrap().lab;
+    let state = begun(lab.clone());
+    state.start_challenge(lab.challenge.clone());
+    state.start_joint_run(false);
+    state.lead_joint_run(state.now(), Some(5));
+    assert_eq!(state.joint_faults_left(), Some(1));
+    turn_at(&state, 1_000, &[crash(0)]).unwrap();
+    assert_eq!(state.joint_faults_left(), Some(0));
 }
 
 #[test]
@@ -122,7 +143,7 @@ fn every_lab_of_the_course_can_be_given_to_a_room() {
     for block in course_labs() {
         let (author, participant) = (begun(block.lab.clone()), begun(block.lab.clone()));
         author.seek(Time(1_000));
-        author.start_joint_run();
+        author.start_joint_run(false);
         assert_eq!(author.feedback.notice.get(), "", "{}", block.lab.id);
         author.lead_joint_run(author.now(), None);
         author.seek(author.now() + Span(1_000));
