@@ -247,8 +247,12 @@ export class Plate {
   async playBriefly() {
     const { us } = await this.state();
     await this.press('play');
-    const end = 1_000 * Number(await this.playhead().getAttribute('aria-valuemax'));
-    await this.until('time to pass', (state) => state.us > us || (us >= end && state.us > 0 && state.us < us));
+    // It may first go back: from its end, or because scrolling back to it has opened a question again.
+    let earliest = us;
+    await this.until('time to pass', (state) => {
+      earliest = Math.min(earliest, state.us);
+      return state.us > earliest;
+    });
     await this.press('play');
   }
 
