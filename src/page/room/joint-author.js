@@ -3,8 +3,8 @@
 // and describes the run for everyone else.
 import { jointCode, lives, plateOf, restart } from './labs.js';
 import { decide, lead } from './lead.js';
-import { counted, make } from './marks.js';
-import { page } from './state.js';
+import { counted, make, put } from './marks.js';
+import { after, page } from './state.js';
 
 /** @typedef {import('./state.js').Handover} Handover */
 /** @typedef {import('./state.js').Joint} Joint */
@@ -78,7 +78,7 @@ const describe = ({ app, plate, since }, { holder, ...handover }) => {
   const run = JSON.parse(json, (_, value) => value ?? undefined);
   const isNewRound =
     isReverted || run.plays !== joint?.plays || handover.open !== joint.open || holder !== turns?.holder;
-  const round = !joint || isNewRound ? Math.max(Date.now(), (joint?.round ?? 0) + 1) : joint.round;
+  const round = !joint || isNewRound ? after(joint?.round ?? 0) : joint.round;
   const next = { ...handover, ...run, round, since, isHeld: Boolean(holder), lastTurn };
   const state = JSON.stringify({ ...next, code: run.plays ? app.run_changes(plate) : run.code });
   if (state !== published || Date.now() - publishedAt >= BEAT_MS)
@@ -122,7 +122,7 @@ export const leadJointRun = (show) => {
 
   describe(led, handover);
   if (joint && settleTurns(led, joint)) describe(led, handover);
-  if (joint && status.textContent !== statusText(joint)) status.textContent = statusText(joint);
+  if (joint) put(status, statusText(joint));
   return { joint, turns };
 };
 

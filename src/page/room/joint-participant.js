@@ -5,7 +5,7 @@ import { jointCode, lives, plateOf } from './labs.js';
 import { button, counted, make, put } from './marks.js';
 import { keepShown, showInstead } from './runs.js';
 import { messenger, seatingIn } from './seat.js';
-import { kept, page } from './state.js';
+import { after, kept, page } from './state.js';
 
 /** @typedef {import('./state.js').Joint} Joint */
 /** @typedef {import('./state.js').Room} Room */
@@ -104,25 +104,26 @@ export const jointParticipant = (stopFollowing) => {
     }, NEWS_MS);
   };
 
+  /** Why the lab doesn't show the room's run now; empty if it does. */
+  const connectionTrouble = () => {
+    if (problem) return problem;
+    if (!shown?.app) return 'Loading the room’s cluster…';
+    return isQuiet || isSilent ? 'No connection. This page catches up when it’s back.' : '';
+  };
+
+  /** Where this seat's turn is; empty if it has none. @param {Room} room */
+  const turnProgress = ({ you }) => {
+    if (typeof you?.ahead !== 'number') return pending ? 'Sending…' : '';
+    if (you.ahead === 0) return 'Your turn is next.';
+    return `Your turn is waiting, behind ${counted(you.ahead, 'other', 'others')}.`;
+  };
+
   const draw = () => {
     const joint = room?.joint;
     if (!room || !joint || !shown) return;
-    const trouble =
-      problem ||
-      (!shown.app
-        ? 'Loading the room’s cluster…'
-        : isQuiet || isSilent
-          ? 'No connection. This page catches up when it’s back.'
-          : '');
+    const trouble = connectionTrouble();
     const blocked = trouble || obstacle(room, joint);
-    const ahead = room.you?.ahead ?? undefined;
-    const waiting =
-      ahead === undefined
-        ? pending && 'Sending…'
-        : ahead === 0
-          ? 'Your turn is next.'
-          : `Your turn is waiting, behind ${counted(ahead, 'other', 'others')}.`;
-    const text = trouble || news || blocked || waiting;
+    const text = trouble || news || blocked || turnProgress(room);
     put(says, ...(text ? [make('b', {}, text)] : invitation(joint)));
     raise.hidden = joint.open !== 'one' || Boolean(trouble) || Boolean(room.you?.holds) || raised.get() === joint.id;
     heal.hidden = Boolean(blocked);
@@ -156,7 +157,7 @@ export const jointParticipant = (stopFollowing) => {
     if (obstacle(room, joint)) says.animate({ backgroundColor: ['var(--ink-4)', 'transparent'] }, 600);
     else if (pending || typeof room.you?.ahead === 'number') tell('One at a time: your last turn is still waiting.');
     else {
-      const n = Math.max(Date.now(), (room.you?.last?.n ?? 0) + 1);
+      const n = after(room.you?.last?.n ?? 0);
       [pending, news] = [{ turn: { n, round: joint.round, acts: codes }, aliveAt: Date.now() }, ''];
       setTimeout(update, GIVE_UP_MS + 1);
     }

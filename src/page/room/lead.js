@@ -4,7 +4,7 @@
 // There are two records, the desk and the screen, and of each the newest holds. Windows of one browser pass them on
 // directly, so they need no server. With the room's key they also go through the server, and what is public with them.
 // Whoever sees that the server is behind tells it again: that is all it takes to come back after a restart.
-import { base, kept } from './state.js';
+import { after, base, kept } from './state.js';
 import { request, watch } from './wire.js';
 
 /** @typedef {import('./state.js').Desk} Desk */
@@ -83,9 +83,6 @@ const adopt = ({ desk, screen }) => {
   if (screen && screen.n > lead.screen.n) lead.screen = screen;
 };
 
-/** @param {{ n: number }} record */
-const after = ({ n }) => Math.max(n + 1, Date.now());
-
 /** @param {'desk' | 'screen'} name */
 const spread = name => {
   channel.postMessage({ [name]: lead[name] });
@@ -95,16 +92,16 @@ const spread = name => {
 
 /** Changes the desk. @param {Partial<Desk>} change */
 export const decide = change => {
-  lead.desk = { ...lead.desk, ...change, n: after(lead.desk) };
+  lead.desk = { ...lead.desk, ...change, n: after(lead.desk.n) };
   spread('desk');
 };
 
 /** Has the projector's window do something, if there is one. @param {import('./state.js').Order} order @param {Partial<Desk>} [change] */
-export const cue = (order, change) => decide({ ...change, cue: { ...order, id: after(lead.desk), to: lead.screen.id ?? '' } });
+export const cue = (order, change) => decide({ ...change, cue: { ...order, id: after(lead.desk.n), to: lead.screen.id ?? '' } });
 
 /** Says what the projector shows. @param {Omit<Screen, 'n'>} screen @param {boolean} [leaves] This page is going away. */
 export const report = (screen, leaves) => {
-  lead.screen = { ...screen, n: after(lead.screen) };
+  lead.screen = { ...screen, n: after(lead.screen.n) };
   if (leaves && hasRoom()) request('PUT', { key: lead.key, body: publicOf.screen(), keepalive: true });
   spread('screen');
 };

@@ -130,3 +130,6 @@ export const kept = (where, name, initial) => {
 
 /** Sixteen random hexadecimal digits. */
 export const token = () => [...crypto.getRandomValues(new Uint8Array(8))].map(byte => byte.toString(16).padStart(2, '0')).join('');
+
+/** A number above the last one. It follows the clock, so that a page that has lost the last one still gets a higher one. @param {number} last */
+export const after = last => Math.max(last + 1, Date.now());

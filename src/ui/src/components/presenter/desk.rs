@@ -10,7 +10,7 @@ use super::joint::Scissors;
 use super::notes::text_of;
 use super::people::{Attendance, People};
 use super::timer::{Timer, unix_time_ms};
-use super::{Confirmation, NO_TRACK, Presenter};
+use super::{Confirmation, NO_LAB_MESSAGE, NO_TRACK, Presenter};
 use crate::components::widgets::{aria_bool, target_value};
 
 const RESETTING_MESSAGE: &str = "Resetting…";
@@ -147,7 +147,7 @@ fn Projector(presenter: Presenter) -> impl IntoView {
     let send_run = move || {
         let screen = room.get().screen;
         let Some((lab, place)) = screen.lab.zip(screen.place) else {
-            return presenter.status.set("No lab is on the projector. Press Show beside one in the notes.".to_owned());
+            return presenter.status.set(NO_LAB_MESSAGE.to_owned());
         };
         presenter.update_desk(|desk| {
             desk.clear_shown_content();

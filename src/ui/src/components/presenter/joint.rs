@@ -7,11 +7,11 @@ use viz::dom::events::number_attribute;
 use viz::dom::page::find_all;
 use web_sys::Element;
 
-use super::Presenter;
 use super::button::DeskButton;
 use super::client::{Access, Handover, ProjectorCommand, RoomState};
 use super::notes::text_of;
 use super::timer::unix_time_ms;
+use super::{NO_LAB_MESSAGE, Presenter};
 use crate::components::mounting::replace_placeholder;
 use crate::components::widgets::{aria_bool, target_value};
 
@@ -58,7 +58,7 @@ pub(super) fn mount_games(presenter: Presenter, section: &Element) {
                 desk.clear_shown_content();
                 (desk.handover, desk.faults) = (Some(Handover { goal: goal.clone(), ..handover }), faults);
             }),
-            None => presenter.status.set("No lab is on the projector. Press Show beside one in the notes.".to_owned()),
+            None => presenter.status.set(NO_LAB_MESSAGE.to_owned()),
         };
         let is_ready = move || presenter.room.with(|room| room.has_room() && !room.has_open_question());
         let is_on = move || presenter.room.read().desk.handover.as_ref().is_some_and(|it| it.goal.is_some());

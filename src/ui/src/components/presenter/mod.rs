@@ -28,6 +28,7 @@ use super::mounting::{replace_placeholder, root_owner};
 
 /// Stands for the choice of no track.
 const NO_TRACK: &str = "none";
+const NO_LAB_MESSAGE: &str = "No lab is on the projector. Press Show beside one in the notes.";
 
 /// A press that would end something, and so has to be repeated.
 #[derive(Clone, Copy, PartialEq, Eq)]
