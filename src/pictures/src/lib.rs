@@ -26,6 +26,7 @@ pub mod stroke;
 pub mod testing;
 pub mod timeline;
 pub mod type_map;
+pub mod units;
 pub mod viewport;
 pub mod words;
 

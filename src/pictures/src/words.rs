@@ -10,6 +10,7 @@ use crate::canvas::split_letter_and_subscript;
 
 use crate::layout::connected_components;
 use crate::number::whole_ms;
+use crate::units::{ORDINARY_SPACE, bind_units};
 
 /// Formats a share, rounded to a whole percentage.
 pub(crate) fn percent(part: u32, whole: u32) -> String {
@@ -228,7 +229,7 @@ pub fn render_with_styled_names(text: &str, names: &[String]) -> Markup {
         tail[..gap].render_to(&mut out);
         rest = &tail[gap..];
     }
-    PreEscaped(out)
+    PreEscaped(bind_units(&out, ORDINARY_SPACE))
 }
 
 /// Whether a character can be part of a name. Unicode's tables would add too much to the WASM.
@@ -238,7 +239,7 @@ const fn is_name_char(c: char) -> bool {
 
 /// Renders a caption, in which `*A*` marks a node's name and backticks mark code.
 pub fn render_caption(text: &str) -> Markup {
-    html! {
+    let caption = html! {
         @for (i, part) in text.split('`').enumerate() {
             @if i % 2 == 1 {
                 code { (part) }
@@ -248,7 +249,8 @@ pub fn render_caption(text: &str) -> Markup {
                 }
             }
         }
-    }
+    };
+    PreEscaped(bind_units(&caption.0, ORDINARY_SPACE))
 }
 
 /// Turns subscript digits into `<sub>` elements, because the fonts' Latin subsets lack them.
@@ -284,6 +286,13 @@ pub fn split_sentences(text: &str) -> Vec<&str> {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn sentences_keep_a_number_with_its_unit() {
+        for markup in [render_caption("After 5 s."), render_with_styled_names("After 5 s.", &[])] {
+            assert_eq!(markup.0, "After 5<span class=\"nb\"> </span>s.");
+        }
+    }
 
     #[test]
     fn lists_read_as_sentences() {

@@ -8,7 +8,7 @@ use maud::{Markup, PreEscaped, html};
 use sim::Time;
 
 use crate::components::context::Context;
-use crate::components::text::replace_subscripts;
+use crate::components::text::typeset;
 use crate::error::Error;
 
 /// Renders a lab's poster, with its caption, its transcript, and the data that `boot.js` needs to start it.
@@ -33,7 +33,7 @@ pub(crate) fn borrowed_lab(context: &Context, block: &LabBlock) -> Result<Markup
 }
 
 fn poster(context: &Context, lab: &Lab, block: &LabBlock, extras: viz::LessonMarkup<'_>) -> Result<Markup, Error> {
-    let limitations = replace_subscripts(&block.leaves_out);
+    let limitations = typeset(&block.leaves_out);
     let markup = viz::LessonMarkup { control_row: &block.control_row, model_limitations: &limitations, ..extras };
     let poster = context.cache.poster(&context.path, lab, &block.lesson_text, markup)?;
     Ok(html! {

@@ -4,10 +4,10 @@ use course::Incident;
 use maud::html;
 
 use super::code;
-use crate::components::text::replace_subscripts;
+use crate::components::text::typeset;
 
 pub(super) fn render(html: &str, incident: Option<&Incident>) -> String {
-    let mut html = replace_subscripts(&code::highlight_blocks(html));
+    let mut html = typeset(&code::highlight_blocks(html));
     if let Some(incident) = incident
         && let Some(offset) = end_of_incident_heading(&html)
     {

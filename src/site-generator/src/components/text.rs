@@ -1,6 +1,7 @@
 //! Turns a course's strings into markup.
 
 use maud::{Markup, PreEscaped, html};
+use pictures::units::bind_units;
 
 /// Renders plain text in the style of a lab's caption: `*A*` is a node's name, and backticks enclose code.
 pub(crate) fn inline_markup(text: &str) -> Markup {
@@ -29,11 +30,16 @@ pub(crate) fn escape(text: &str) -> String {
 
 /// Includes HTML that the `course` crate has rendered, without escaping it again.
 pub(crate) fn lesson_html(html: &str) -> Markup {
-    PreEscaped(replace_subscripts(html))
+    PreEscaped(typeset(html))
+}
+
+/// Sets subscripts, and keeps each number on one line with its unit.
+pub(crate) fn typeset(html: &str) -> String {
+    bind_units(&replace_subscripts(html), "\u{a0}")
 }
 
 /// Replaces subscript digits, which our font subsets lack, with `<sub>` elements. They must not occur in attributes.
-pub(crate) fn replace_subscripts(html: &str) -> String {
+fn replace_subscripts(html: &str) -> String {
     let mut replaced = String::with_capacity(html.len());
     for character in html.chars() {
         if matches!(character, '₀'..='₉') {
@@ -57,5 +63,11 @@ mod tests {
             r#"<span class="nd">c<sub>1</sub></span> &lt; <span class="nd">A</span>"#
         );
         assert_eq!(inline_markup("write `a * b`").into_string(), "write <code>a * b</code>");
+    }
+
+    #[test]
+    fn a_number_stays_with_its_unit() {
+        assert_eq!(lesson_html("<p>After 5 s</p>").into_string(), "<p>After 5\u{a0}s</p>");
+        assert_eq!(inline_markup("5 ms, not `5 ms`").into_string(), "5\u{a0}ms, not <code>5 ms</code>");
     }
 }

@@ -6,7 +6,7 @@ use maud::{Markup, PreEscaped, html};
 use super::timetable::{self, RepairSlot, Slot};
 use crate::components::context::Context;
 use crate::components::document::{self, PageMeta};
-use crate::components::text::{inline_markup, replace_subscripts};
+use crate::components::text::{inline_markup, typeset};
 use crate::components::{credit, language, navigation};
 use crate::paths;
 
@@ -14,7 +14,7 @@ pub(super) fn render(context: &Context, workshops: &Workshops) -> String {
     let mut prose = String::new();
     for block in &workshops.page.body {
         match block {
-            Block::Html(html) => prose.push_str(&replace_subscripts(html)),
+            Block::Html(html) => prose.push_str(&typeset(html)),
             // `course::checks::unsupported_blocks` warns the author about these.
             Block::Lab(_) | Block::History(_) | Block::Prediction(_) | Block::Notes(_) | Block::Worksheet(_) => {}
         }

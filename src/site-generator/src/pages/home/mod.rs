@@ -14,7 +14,7 @@ use crate::components::context::Context;
 use crate::components::document::{self, PageMeta};
 use crate::components::format::{format_range, roman_numeral};
 use crate::components::icons::icon;
-use crate::components::text::replace_subscripts;
+use crate::components::text::typeset;
 use crate::components::{language, navigation, progress};
 use crate::error::Error;
 use crate::paths;
@@ -94,7 +94,7 @@ fn hero(context: &Context) -> Result<Markup, Error> {
     let mut banner = own_course::banner(context, &buttons)?;
     for block in blocks(context) {
         match block {
-            Block::Html(html) => prose.push_str(&replace_subscripts(html)),
+            Block::Html(html) => prose.push_str(&typeset(html)),
             Block::Lab(block) => banner = language::mark_blocks(language, figure::hero_lab(context, block, &buttons)?),
             // `course::checks::unsupported_blocks` warns the author about these.
             Block::Notes(_) | Block::Worksheet(_) => {}

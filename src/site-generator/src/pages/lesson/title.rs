@@ -7,7 +7,7 @@ use model::words::count_with_noun;
 use crate::components::context::Context;
 use crate::components::format::{is_long_title, roman_numeral};
 use crate::components::print_options::has_speaker_notes;
-use crate::components::text::lesson_html;
+use crate::components::text::{escape, lesson_html};
 use crate::paths;
 
 pub(super) fn render(context: &Context, lesson: &Lesson) -> Markup {
@@ -35,7 +35,7 @@ pub(super) fn render(context: &Context, lesson: &Lesson) -> Markup {
             }
             div {
                 h1 { (meta.title) }
-                @if !meta.deck.is_empty() { p.deck { (meta.deck) } }
+                @if !meta.deck.is_empty() { p.deck { (lesson_html(&escape(&meta.deck))) } }
                 ul.meta {
                     li { "Lesson " (meta.number) }
                     li data-duration { "About " (count_with_noun(meta.minutes.into(), "minute")) }
