@@ -1,5 +1,6 @@
 // The search: a dialog over the page. Pagefind looks the words up in the index that lies beside this file; both are made
 // with the site (`src/site-generator/src/search`), and nothing of them is fetched before somebody searches.
+import { spellingsOf } from './spellings.js';
 
 const beside = name => new URL(name, import.meta.url).href;
 const site = beside('../');
@@ -59,11 +60,30 @@ const isKnown = async word => {
   return best.some(({ content, meta }) => marked(`${meta.title} ${content}`, [word]).length > 1);
 };
 
+const knownSpellings = async word => {
+  const spellings = spellingsOf(word);
+  const known = await Promise.all(spellings.map(isKnown));
+  return spellings.filter((_, index) => known[index]);
+};
+
+const WORD = /[\p{L}\p{M}\p{N}]+/gu;
+
 /** Words of a question that say nothing of its subject. */
 const FILLERS = /^(after|an?|and|are|at|but|can|do|does|doesn|don|for|how|i|in|is|it|keeps|my|need|of|on|or|our|should|t|the|their|to|versus|vs|we|what|when|why|with)$/i;
 
-const placesWith = async (words, query = words.join(' ')) => (
-  words.length > 0 && (await Promise.all(words.map(isKnown))).every(Boolean) ? lookUp(query) : []);
+/** A query is looked up in at most this many spellings. */
+const QUERIES_MAX = 8;
+
+/** The places that have all of the words, in any spelling, best first. */
+const placesWith = async (words, query = words.join(' ')) => {
+  let queries = words.length > 0 ? [query] : [];
+  for (const [word, spellings] of await Promise.all(words.map(async word => [word, await knownSpellings(word)]))) {
+    const respell = (text, spelling) => text.replace(WORD, other => (other === word ? spelling : other));
+    queries = queries.flatMap(text => spellings.map(spelling => respell(text, spelling))).slice(0, QUERIES_MAX);
+  }
+  const places = (await Promise.all(queries.map(lookUp))).flat().sort((a, b) => b.score - a.score);
+  return places.filter((place, index) => places.findIndex(({ id }) => id === place.id) === index);
+};
 
 /** For a question that no place has whole: those with the most and the rarest of the words that matter. */
 const placesNear = async words => {
@@ -122,7 +142,7 @@ const look = most => latest = search(most);
 const search = async (most = STEP) => {
   const now = ++turn;
   const query = field.value.trim();
-  const words = separate(query).match(/[\p{L}\p{M}\p{N}]+/gu) ?? [];
+  const words = separate(query).match(WORD) ?? [];
   const show = (what, inside) => {
     if (now !== turn) return;   // the reader has typed on
     said.textContent = what;
@@ -135,7 +155,7 @@ const search = async (most = STEP) => {
     const results = exact.length > 0 || query.startsWith('"') ? exact : await placesNear(words);
     if (now !== turn) return;
     if (results.length === 0) return show(`Nothing is found for “${query}”.`, await otherWays(words));
-    const shown = groups(await Promise.all(results.slice(0, most).map(result => result.data())), words);
+    const shown = groups(await Promise.all(results.slice(0, most).map(result => result.data())), words.flatMap(spellingsOf));
     if (results.length > most) {
       const more = make('button', 'Show more', { type: 'button', class: 'btn' });
       more.addEventListener('click', async () => {

@@ -1,6 +1,6 @@
 //! Lists a lesson's sections, labs and challenges in page order, for the contents, the lesson's menu and the search.
 
-use course::{Block, Language, Lesson, Practice, Section};
+use course::{Block, Language, Lesson, Page, Practice, Section};
 use maud::{Markup, html};
 
 use crate::components::language::mark_phrase;
@@ -68,23 +68,23 @@ impl Item {
 }
 
 pub(crate) fn items(lesson: &Lesson) -> Vec<Item> {
-    let introduction =
-        Item::new(Kind::Introduction, "text", "", &lesson.meta.title, html! { p { (lesson.meta.deck) } });
-    let mut builder = Builder {
-        lesson,
-        items: vec![introduction],
-        current_section: 0,
-        remaining_sections: lesson.page.sections.iter(),
-    };
-    for block in &lesson.page.body {
+    let mut items = page_items(&lesson.meta.title, &lesson.meta.deck, &lesson.page);
+    add_closing_sections(&mut items, lesson);
+    items
+}
+
+/// Lists the items of any page's body.
+pub(crate) fn page_items(title: &str, deck: &str, page: &Page) -> Vec<Item> {
+    let introduction = Item::new(Kind::Introduction, "text", "", title, html! { p { (deck) } });
+    let mut builder =
+        Builder { items: vec![introduction], current_section: 0, remaining_sections: page.sections.iter() };
+    for block in &page.body {
         builder.add_block(block);
     }
-    builder.add_closing_sections();
     builder.items
 }
 
 struct Builder<'a> {
-    lesson: &'a Lesson,
     items: Vec<Item>,
     /// The index of the item that text is appended to.
     current_section: usize,
@@ -112,12 +112,7 @@ impl Builder<'_> {
             }
             // The choices are omitted, because most of them are false.
             Block::Prediction(prediction) => self.append_text(html! { p { (lesson_html(&prediction.question)) } }),
-            Block::Worksheet(sheet) => {
-                for decision in sheet.topics.iter().flat_map(|topic| &topic.decisions) {
-                    self.append_text(html! { p { (lesson_html(&decision.title)) " " (lesson_html(&decision.text)) } });
-                }
-            }
-            Block::Notes(_) => {}
+            Block::Worksheet(_) | Block::Notes(_) => {}
         }
     }
 
@@ -138,26 +133,26 @@ impl Builder<'_> {
     fn add_challenge(&mut self, figure_id: &str, number: &str, goal: &str) {
         self.items.push(Item::new(Kind::Challenge, &format!("{figure_id}-challenge"), number, "", paragraph(goal)));
     }
+}
 
-    /// Adds the takeaways before the optional practice, and the sources after it.
-    fn add_closing_sections(&mut self) {
-        let meta = &self.lesson.meta;
-        if !meta.takeaways.is_empty() {
-            let content = html! { @for takeaway in &meta.takeaways { p { (lesson_html(takeaway)) } } };
-            let practice = self.items.iter().position(|item| item.anchor == Practice::ANCHOR);
-            let index = practice.unwrap_or(self.items.len());
-            self.items.insert(index, Item::new(Kind::Closing, TAKEAWAYS_ANCHOR, "", TAKEAWAYS_TITLE, content));
-        }
-        if !meta.sources.is_empty() {
-            let content = html! {
-                @for source in &meta.sources {
-                    p data-pagefind-weight="0.3" {
-                        (source.authors) ", " (source.title) ", " (source.venue) ". " (source.note)
-                    }
+/// Adds the takeaways before the optional practice, and the sources after it.
+fn add_closing_sections(items: &mut Vec<Item>, lesson: &Lesson) {
+    let meta = &lesson.meta;
+    if !meta.takeaways.is_empty() {
+        let content = html! { @for takeaway in &meta.takeaways { p { (lesson_html(takeaway)) } } };
+        let practice = items.iter().position(|item| item.anchor == Practice::ANCHOR);
+        let index = practice.unwrap_or(items.len());
+        items.insert(index, Item::new(Kind::Closing, TAKEAWAYS_ANCHOR, "", TAKEAWAYS_TITLE, content));
+    }
+    if !meta.sources.is_empty() {
+        let content = html! {
+            @for source in &meta.sources {
+                p data-pagefind-weight="0.3" {
+                    (source.authors) ", " (source.title) ", " (source.venue) ". " (source.note)
                 }
-            };
-            self.items.push(Item::new(Kind::Closing, SOURCES_ANCHOR, "", "Sources", content));
-        }
+            }
+        };
+        items.push(Item::new(Kind::Closing, SOURCES_ANCHOR, "", "Sources", content));
     }
 }
 

@@ -66,6 +66,31 @@ describe('the search', () => {
     await context.close();
   });
 
+  test('finds the worksheet, the repairs and the other pages, and the same places for either spelling of a word', async () => {
+    const { page, context } = await visit(browser, site.at(pages.home));
+    await button(page).click();
+    const found = async (query) => {
+      await field(page).fill('');
+      await said(page, /^$/);
+      await field(page).fill(query);
+      await said(page, /^\d+ places? found/);
+      return results(page).evaluateAll((links) => links.map(({ href }) => href));
+    };
+    for (const [query, path] of [
+      ['worksheet', 'operating-it/standing-still-safely/#your-sheet'], ['paxos', 'repairs/paxos/'], ['playground', 'playground/'], ['projector', 'workshops/'],
+    ]) {
+      assert.ok((await found(query)).some((href) => href.startsWith(site.at(path))), query);
+    }
+    for (const [british, american] of [
+      ['linearisability', 'linearizability'], ['utilisation', 'utilization'], ['data centre', 'data center'], ['"serialisation failure"', '"serialization failure"'],
+      ['neighbours', 'neighbors'], ['randomised', 'randomized'], ['queueing', 'queuing'],
+    ]) {
+      assert.deepEqual((await found(british)).sort(), (await found(american)).sort(), british);
+    }
+    await found('"150 ms"');
+    await context.close();
+  });
+
   test('opens, is walked through, and closes by the keyboard alone', async () => {
     const { page, context } = await visit(browser, site.at(pages.lesson));
     await painted(page);

@@ -1,5 +1,7 @@
 //! The glossary: every term that the course defines, with the lesson that introduces it.
 
+use std::collections::BTreeMap;
+
 use course::{Origin, Term};
 use maud::{Markup, html};
 
@@ -7,6 +9,8 @@ use crate::components::context::Context;
 use crate::components::document::{self, PageMeta};
 use crate::components::text::lesson_html;
 use crate::components::{credit, navigation};
+
+const UNDIVIDED_TERMS_MAX: usize = 20;
 
 pub(super) fn render(context: &Context) -> String {
     let has_terms = !context.course.glossary.is_empty();
@@ -25,21 +29,54 @@ pub(super) fn render(context: &Context) -> String {
                     p.deck { (deck) }
                 }
             }
-            @if has_terms { (term_list(context)) }
+            @if has_terms { (terms_by_letter(context)) }
         }
         (navigation::footer(context))
     };
     document::render(context, &PageMeta { is_indexed: has_terms, ..PageMeta::new(context, "Glossary", deck) }, &body)
 }
 
-pub(super) fn term_list(context: &Context) -> Markup {
+/// Lists the terms under their initials, with a link to each initial. A short glossary needs neither.
+fn terms_by_letter(context: &Context) -> Markup {
     let terms = &context.course.glossary;
-    let has_stock_terms = terms.iter().any(|term| credit::is_stock_text(context, &term.definition));
-    let credit = credit::sentence("Definitions marked * are", Origin::Stock).filter(|_| has_stock_terms);
-    html! {
-        dl.glossary { @for term in terms { (entry(context, term)) } }
-        @if let Some(credit) = credit { p.credit { (credit) } }
+    if terms.len() <= UNDIVIDED_TERMS_MAX {
+        return term_list(context);
     }
+    let mut groups = BTreeMap::<String, Vec<&Term>>::new();
+    for term in terms {
+        groups.entry(initial(term)).or_default().push(term);
+    }
+    // No term's id has a colon.
+    let anchor = |index: usize| format!("letter:{}", index + 1);
+    html! {
+        nav.letters id="letter:all" aria-label="Letters" {
+            @for (index, letter) in groups.keys().enumerate() { a href={ "#" (anchor(index)) } { (letter) } }
+        }
+        @for (index, (letter, terms)) in groups.iter().enumerate() {
+            div.letter-head id=(anchor(index)) { h2 { (letter) } a href="#letter:all" { "All letters" } }
+            dl.glossary { @for term in terms { (entry(context, term)) } }
+        }
+        (stock_credit(context))
+    }
+}
+
+/// Returns a term's first letter as a capital, or `#` if it begins with something else.
+fn initial(term: &Term) -> String {
+    let letter = term.term.chars().next().filter(|first| first.is_alphabetic());
+    letter.map_or_else(|| "#".to_owned(), |letter| letter.to_uppercase().collect())
+}
+
+pub(super) fn term_list(context: &Context) -> Markup {
+    html! {
+        dl.glossary { @for term in &context.course.glossary { (entry(context, term)) } }
+        (stock_credit(context))
+    }
+}
+
+fn stock_credit(context: &Context) -> Markup {
+    let has_stock_terms = context.course.glossary.iter().any(|term| credit::is_stock_text(context, &term.definition));
+    let credit = credit::sentence("Definitions marked * are", Origin::Stock).filter(|_| has_stock_terms);
+    html! { @if let Some(credit) = credit { p.credit { (credit) } } }
 }
 
 fn entry(context: &Context, term: &Term) -> Markup {

@@ -1,17 +1,23 @@
-//! The things that readers can search for: symptoms, glossary terms, and the items in each lesson's outline.
+//! The things that readers can search for: symptoms, glossary terms, the items in each lesson's outline, worksheets,
+//! repairs, and the pages besides the lessons.
 
+use course::repair::Repair;
 use course::routes::Symptom;
-use course::{Course, Language, Lesson, Term};
+use course::worksheet::Worksheet;
+use course::{Block, Course, Language, Lesson, Term, Workshops};
 use maud::{DOCTYPE, Markup, PreEscaped, html};
 
-use crate::components::text::lesson_html;
+use crate::components::text::{inline_markup, lesson_html};
+use crate::pages::playground;
+use crate::pages::repairs::Group;
 use crate::util::files::TextFile;
+use crate::util::html_tokens;
 use crate::{outline, paths};
 
 struct Entry {
     /// Relative to the site's root.
     url: String,
-    /// The heading above this result: a lesson, "Glossary" or "Symptoms".
+    /// The heading above this result: a lesson, or a page such as "Glossary".
     group: String,
     title: String,
     content: Markup,
@@ -24,7 +30,15 @@ pub(super) fn render_all(course: &Course) -> Vec<TextFile> {
     entries.extend(course.glossary.iter().map(|term| term_entry(course, term)));
     for lesson in course.lessons() {
         entries.extend(outline::items(lesson).iter().map(|item| outline_entry(course, lesson, item)));
+        for block in &lesson.page.body {
+            if let Block::Worksheet(sheet) = block {
+                entries.push(worksheet_entry(course, lesson, sheet));
+            }
+        }
     }
+    entries.extend(course.repairs.iter().map(|repair| repair_entry(course, repair)));
+    entries.extend(course.workshops.iter().flat_map(|workshops| workshop_entries(course, workshops)));
+    entries.push(playground_entry());
     let to_page = |(index, entry)| TextFile { path: format!("{index}.html"), content: render(entry) };
     entries.iter().enumerate().map(to_page).collect()
 }
@@ -92,7 +106,7 @@ fn outline_entry(course: &Course, lesson: &Lesson, item: &outline::Item) -> Entr
         |term: &&Term| term.lesson == lesson.id && item.html.contains(&format!("id=\"t-{}\"", term.id));
     Entry {
         url: format!("{}#{}", lesson.path(), item.anchor),
-        group: format!("{}. {}", lesson.meta.number, lesson.meta.title),
+        group: lesson_group(lesson),
         title: item.link_text(),
         language: course.authorship.language_of(&lesson.meta.title).cloned(),
         content: html! {
@@ -104,5 +118,63 @@ fn outline_entry(course: &Course, lesson: &Lesson, item: &outline::Item) -> Entr
                 }
             }
         },
+    }
+}
+
+fn lesson_group(lesson: &Lesson) -> String {
+    format!("{}. {}", lesson.meta.number, lesson.meta.title)
+}
+
+fn worksheet_entry(course: &Course, lesson: &Lesson, sheet: &Worksheet) -> Entry {
+    Entry {
+        url: format!("{}#{}", lesson.path(), sheet.id),
+        group: lesson_group(lesson),
+        title: format!("Worksheet: {}", html_tokens::plain_text(&sheet.title)),
+        language: course.authorship.language_of(&lesson.meta.title).cloned(),
+        content: html! {
+            @for question in &sheet.questions { p { (lesson_html(&question.text)) } }
+            @for decision in sheet.topics.iter().flat_map(|topic| &topic.decisions) {
+                p { (lesson_html(&decision.title)) " " (lesson_html(&decision.text)) }
+            }
+        },
+    }
+}
+
+/// Leaves out the hints and the debrief, which give the solution away.
+fn repair_entry(course: &Course, repair: &Repair) -> Entry {
+    let group = Group::of(repair).name();
+    Entry {
+        url: paths::repair(&repair.id),
+        group: group.into(),
+        title: repair.title.clone(),
+        language: course.authorship.language_of(&repair.title).cloned(),
+        content: html! {
+            p { (inline_markup(&repair.task)) }
+            @for rule in &repair.rules { p { (inline_markup(rule)) } }
+            // The page's name is often that of its protocol.
+            p { (group) ", an exercise: " (repair.id.replace('-', " ")) "." }
+        },
+    }
+}
+
+/// Returns an entry for the top of the page for hosts, and one for each of its sections.
+fn workshop_entries(course: &Course, workshops: &Workshops) -> Vec<Entry> {
+    let to_entry = |item: outline::Item| Entry {
+        url: format!("{}#{}", paths::WORKSHOPS, item.anchor),
+        group: workshops.title.clone(),
+        title: item.link_text(),
+        language: course.authorship.language_of(&workshops.deck).cloned(),
+        content: PreEscaped(item.html),
+    };
+    outline::page_items(&workshops.title, &workshops.deck, &workshops.page).into_iter().map(to_entry).collect()
+}
+
+fn playground_entry() -> Entry {
+    Entry {
+        url: paths::PLAYGROUND.into(),
+        group: playground::TITLE.into(),
+        title: playground::TITLE.into(),
+        language: None,
+        content: html! { p { (playground::DESCRIPTION) } },
     }
 }

@@ -55,9 +55,11 @@ impl SearchWriter {
 
     fn dialog_files(&self) -> Result<Files, Error> {
         let script = js::strip_comments(include_str!("../../../page/search.js"));
+        let spellings = js::strip_comments(include_str!("../../../page/spellings.js"));
         let styles = css::read_minified(&self.style_folder.join("search.css"))?;
         Ok(Files::from([
             (ENTRY_MODULE.to_owned(), script.into_bytes()),
+            ("spellings.js".to_owned(), spellings.into_bytes()),
             ("search.css".to_owned(), styles.into_bytes()),
         ]))
     }

@@ -1,11 +1,12 @@
 //! The pages that are not lessons.
 
-use course::Course;
+use course::{Course, Term};
 
 use super::fixture::{assets, course, page};
 use crate::components::render_cache::RenderCache;
 use crate::pages;
 use crate::pages::home::starting_points;
+use crate::urls::SiteUrl;
 use crate::util::files::TextFile;
 
 #[test]
@@ -61,6 +62,22 @@ fn the_glossary_defines_each_term_and_links_to_its_lesson() {
     let html = page("glossary/index.html");
     assert!(html.contains("<div id=\"term\"><dt>term<small> also epoch</small></dt>"), "{html}");
     assert!(html.contains("A number that only grows. <a href=\"../part/one/\">Lesson\u{a0}1</a>"), "{html}");
+}
+
+#[test]
+fn a_long_glossary_links_to_each_initial() {
+    let mut course = course();
+    let term = course.glossary[0].clone();
+    let names =
+        ["2PC", "éclair", "Zone", "zombie"].into_iter().map(String::from).chain((0..20).map(|n| format!("a{n}")));
+    course.glossary = names.map(|name| Term { id: name.to_lowercase(), term: name, ..term.clone() }).collect();
+    let pages = pages::render_all(&course, &assets(), &SiteUrl::default(), &RenderCache::default()).unwrap();
+    let html = &pages.iter().find(|page| page.path == "glossary/index.html").unwrap().content;
+    for (number, letter) in (1..).zip(["#", "A", "Z", "É"]) {
+        assert!(html.contains(&format!("<a href=\"#letter:{number}\">{letter}</a>")), "{letter}");
+        assert!(html.contains(&format!("id=\"letter:{number}\"><h2>{letter}</h2>")), "{letter}");
+    }
+    assert_eq!(html.matches("<dt>").count(), 24);
 }
 
 #[test]

@@ -1,6 +1,6 @@
 //! Helpers for the tokens of `html_tokenizer`, which hold bytes rather than strings.
 
-use html_tokenizer::StartTag;
+use html_tokenizer::{StartTag, Token};
 use maud::Render as _;
 
 /// Elements that have no end tag.
@@ -38,4 +38,10 @@ pub(crate) fn write_start_tag(
 
 pub(crate) fn decode(bytes: &[u8]) -> String {
     String::from_utf8_lossy(bytes).into_owned()
+}
+
+/// Returns the text of some HTML, without its tags.
+pub(crate) fn plain_text(html: &str) -> String {
+    let text = |token| if let Token::String(text) = token { Some(decode(&text)) } else { None };
+    html_tokenizer::tokens(html).filter_map(text).collect()
 }

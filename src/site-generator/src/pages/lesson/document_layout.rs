@@ -8,7 +8,7 @@ use crate::assets::bundles;
 use crate::components::context::Context;
 use crate::components::credit;
 use crate::outline::{self, Kind};
-use crate::util::html_tokens::{attribute, decode, needs_end_tag};
+use crate::util::html_tokens::{attribute, needs_end_tag, plain_text};
 
 /// A lesson with a figure in one of this many first sections keeps half of the page for figures.
 const OPENING_SECTIONS: usize = 2;
@@ -85,9 +85,7 @@ pub(super) fn sidebar(context: &Context, lesson: &Lesson) -> Markup {
 /// Reads the id and the text of a heading, given the HTML that follows its `<h3 `.
 fn subheading(html: &str) -> Option<(String, String)> {
     let heading = format!("<h3 {}", html.split_once("</h3>")?.0);
-    let mut tokens = html_tokenizer::tokens(&heading);
-    let Token::StartTag(tag) = tokens.next()? else { return None };
-    let text = |token| if let Token::String(text) = token { Some(decode(&text)) } else { None };
-    let title: String = tokens.filter_map(text).collect();
+    let Token::StartTag(tag) = html_tokenizer::tokens(&heading).next()? else { return None };
+    let title = plain_text(&heading);
     attribute(&tag, "id").filter(|_| !title.trim().is_empty()).map(|id| (id, title))
 }

@@ -12,20 +12,21 @@ use crate::components::navigation;
 use crate::error::Error;
 use crate::paths;
 
-const DESCRIPTION: &str = "Build your own cluster, move its nodes apart, break it, and share the run.";
+pub(crate) const TITLE: &str = "Playground";
+pub(crate) const DESCRIPTION: &str = "Build your own cluster, move its nodes apart, break it, and share the run.";
 
 pub(super) fn render(context: &Context) -> Result<String, Error> {
     let page_meta = PageMeta {
         has_labs: true,
         // Any run can be opened here.
         chunks: context.assets.chunk_names(),
-        ..PageMeta::new(context, "Playground", DESCRIPTION)
+        ..PageMeta::new(context, TITLE, DESCRIPTION)
     };
     let body = html! {
         (stylesheet(context))
         header.bar.playground-bar {
             (navigation::wordmark(context))
-            span.playground-where { "Playground" }
+            span.playground-where { (TITLE) }
             div.bar-tools {
                 a.btn.opt href=(context.links.to(paths::CONTENTS)) { "Contents" }
                 (navigation::tool_buttons(context.assets))

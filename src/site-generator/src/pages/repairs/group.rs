@@ -6,18 +6,18 @@ use crate::components::context::Context;
 use crate::paths;
 
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub(super) enum Group {
+pub(crate) enum Group {
     Repairs,
     /// The stages of *Write your own Raft*.
     Raft,
 }
 
 impl Group {
-    pub(super) const fn of(repair: &Repair) -> Self {
+    pub(crate) const fn of(repair: &Repair) -> Self {
         if repair.exercise.attack.raft_stage.is_some() { Self::Raft } else { Self::Repairs }
     }
 
-    pub(super) const fn name(self) -> &'static str {
+    pub(crate) const fn name(self) -> &'static str {
         match self {
             Self::Repairs => "Repairs",
             Self::Raft => "Write your own Raft",

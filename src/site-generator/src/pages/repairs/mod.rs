@@ -10,7 +10,8 @@ use attacks::encode_message;
 use course::repair::Repair;
 use maud::{Markup, html};
 
-use self::group::{Group, repair_url};
+pub(crate) use self::group::Group;
+use self::group::repair_url;
 use crate::components::context::Context;
 use crate::components::document::{self, PageMeta};
 use crate::components::icons::icon;
