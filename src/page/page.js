@@ -1,5 +1,6 @@
 // What a page does besides its labs. The build joins these modules into one classic script; they run in this order.
 import './modules/fallbacks.js';
+import './modules/scroll-anchor.js';
 import './modules/appearance.js';
 import './modules/switches.js';
 import './modules/print.js';
@@ -14,9 +15,11 @@ import './modules/prose-controls.js';
 import './modules/sliders.js';
 import './modules/challenges.js';
 import './modules/repairs.js';
+import './modules/worksheets.js';
 import './modules/lessons-read.js';
 import './modules/contents.js';
 import './modules/routes.js';
 import './modules/resume.js';
+import './modules/reading.js';
 import './modules/report.js';
 import './modules/progress-panel.js';

@@ -8,7 +8,7 @@ import { attachVeil } from './veil.js';
 const watchChallenge = (section) => {
   const id = section.dataset.challenge ?? '';
   const plate = () => document.getElementById(id);
-  const veil = attachVeil(id, { prompt: section.querySelector('.challenge-do') ?? section, isLeft: () => false });
+  const veil = attachVeil(id, { prompt: section.querySelector('.challenge-do') ?? section, plate: plate() });
   // A reader who has begun to solve it has to ask for the solution.
   for (const part of [section, plate()]) part?.addEventListener('click', () => veil?.hold());
 

@@ -1,7 +1,7 @@
 // @ts-check
 // A lab opens with its picture and Play, and shows its other controls once it has `data-awake`.
 // It sets that itself when it is played or touched. This sets it when the text gets to them, or the reader asks.
-import { READING_LINE } from './veil.js';
+import { READING_LINE } from './viewport.js';
 
 /** @param {Element | null | undefined} plate */
 const wake = (plate) => plate?.setAttribute('data-awake', '');

@@ -1,22 +1,22 @@
+// @ts-check
+// Shows which lessons have been read and which challenges passed, wherever a page lists them.
 import { here } from './common.js';
 import { progress } from './progress.js';
 
-// Lessons read to the end.
-const end = document.querySelector('.turn');
-if (here && end && 'IntersectionObserver' in window) {
-  new IntersectionObserver((entries, observer) => {
-    if (!entries.some(entry => entry.isIntersecting)) return;
-    observer.disconnect();
-    progress.put('read', here, true);
-  }).observe(end);
-}
 export const showRead = () => {
+  const { read, passed } = progress.load();
   for (const link of document.querySelectorAll('a[data-lesson]')) {
-    const done = progress.get('read', link.dataset.lesson) === true;
-    link.classList.toggle('is-done', done);
-    const label = link.querySelector('[data-done]');
-    if (label) label.hidden = !done;
+    const isRead = Object.hasOwn(read, link.getAttribute('data-lesson') ?? '');
+    link.classList.toggle('is-done', isRead);
+    link.querySelector('[data-done]')?.toggleAttribute('hidden', !isRead);
   }
-  for (const mark of document.querySelectorAll('[data-passed-lab]')) mark.hidden = !progress.get('passed', mark.dataset.passedLab);
+  for (const mark of document.querySelectorAll('[data-passed-lab]')) {
+    mark.toggleAttribute('hidden', !Object.hasOwn(passed, mark.getAttribute('data-passed-lab') ?? ''));
+  }
+  for (const box of /** @type {NodeListOf<HTMLInputElement>} */ (document.querySelectorAll('input[data-read]'))) {
+    box.checked = Object.hasOwn(read, here ?? '');
+  }
 };
 showRead();
+// Another tab may have changed them, or this one before the reader went back.
+for (const type of ['storage', 'pageshow']) addEventListener(type, showRead);

@@ -10,10 +10,13 @@ import { goToAnswer, isInSight, showVerdictBar } from './verdict-bar.js';
 /**
  * @param {string | undefined} guess The letter that the reader chose.
  * @param {string | undefined} answer
- * @param {boolean} isRunChanged Something else may have happened in a run that the reader has changed.
+ * @param {object} facts
+ * @param {boolean} facts.isRunChanged Something else may have happened in a run that the reader has changed.
+ * @param {boolean} facts.wasSeen The reader had seen the answer before.
  */
-const verdictOn = (guess, answer, isRunChanged) => {
+const verdictOn = (guess, answer, { isRunChanged, wasSeen }) => {
   if (!answer) return '';
+  if (guess && wasSeen) return `You chose ${guess} after seeing the answer, ${answer}.`;
   if (!guess) return isRunChanged ? `Without your changes, the answer is ${answer}.` : `The answer is ${answer}.`;
   if (guess === answer)
     return `You guessed ${guess}, ${isRunChanged ? 'the lesson’s answer' : 'and that’s what happened'}.`;
@@ -28,14 +31,16 @@ class Question {
     this.inputs = [...form.querySelectorAll('input')];
     this.status = /** @type {HTMLElement} */ (form.querySelector('output'));
     this.plate = document.getElementById(form.dataset.evidence ?? '');
-    /** Whether the reader has played or touched the lab, and so may have left the question to look at it. */
-    this.isBusy = false;
+    /** Whether the reader has set the lab going, which commits them to their choice. */
+    this.isPlayed = false;
+    /** Whether the stored guess was made here, and not in another tab. */
+    this.isStoredHere = false;
     const play = /** @type {HTMLElement} */ (form.querySelector('.is-main'));
     this.veil = attachVeil(form.id, {
       prompt: /** @type {HTMLElement} */ (form.querySelector('.choices')),
-      isLeft: (edge) =>
-        !this.isBusy && !this.guess() && !this.isLinkedTo() && play.getBoundingClientRect().bottom < edge,
+      plate: this.plate,
       onLift: (how) => this.pass(how),
+      onSeen: () => progress.put('seen', this.key, true),
       onReturn: () => this.reopen('unsettled'),
     });
     const answer = this.veil?.element.querySelector('[data-answer]')?.getAttribute('data-answer');
@@ -48,18 +53,30 @@ class Question {
     return this.inputs.find((input) => input.checked);
   }
 
-  /** Whether the page's address leads to the lab, which on a phone is past the question. */
-  isLinkedTo() {
-    return location.hash
-      .slice(1)
-      .split(/[=&;]/)
-      .includes(this.plate?.id ?? '#');
+  /** Whether the reader has seen the answer on an earlier visit, or in another tab. */
+  wasSeen() {
+    return !this.isStoredHere && (progress.get('seen', this.key) ?? progress.get('predicted', this.key)) !== undefined;
+  }
+
+  /** Stores the guess, or that there was none. A choice that was made after seeing the answer is no guess. */
+  store() {
+    const wasSeen = this.wasSeen();
+    const value = wasSeen ? (progress.get('predicted', this.key) ?? '') : (this.guess()?.value ?? '');
+    progress.put('predicted', this.key, value);
+    this.isStoredHere = !wasSeen;
+  }
+
+  /** Stores a guess as soon as the lab plays, because the reader may leave before it gets to the answer. */
+  commit() {
+    this.isPlayed = true;
+    if (this.guess() && !this.form.dataset.state) this.store();
   }
 
   /** Shows the question as it was left on an earlier visit, or else as open. */
   restore() {
     const stored = progress.get('predicted', this.key);
     if (stored === undefined) return this.reopen();
+    this.isStoredHere = true;
     for (const input of this.inputs) input.checked = input.value === stored;
     this.status.setAttribute('aria-live', 'off');
     this.veil?.lift();
@@ -72,15 +89,19 @@ class Question {
       attributeFilter: ['data-met'],
     });
     form.addEventListener('change', () => {
-      if (!this.isBusy) this.status.textContent = `Now press “${this.playLabel}”.`;
+      if (this.isPlayed) this.commit();
+      else this.status.textContent = `Now press “${this.playLabel}”.`;
     });
-    plate?.addEventListener('click', () => (this.isBusy = true));
+    plate?.addEventListener('click', ({ target }) => {
+      const isPlay = target instanceof Element && target.closest('[data-do="play"]');
+      if (isPlay && !form.hasAttribute('data-unread')) this.commit();
+    });
     form.addEventListener('click', ({ target }) => {
       form.removeAttribute('data-unread');
       const button = target instanceof Element && target.closest('button');
       if (!button) return;
       if (button.value === 'again') return this.askAgain();
-      this.isBusy = true;
+      this.commit();
       if (button.value === 'keep') this.keep(button);
       else if (!form.dataset.state) this.status.textContent = 'Watch the lab.';
     });
@@ -105,7 +126,7 @@ class Question {
   pass(how) {
     const { form } = this;
     if (!form.dataset.state && (how === 'press' || this.guess())) return this.settle();
-    // Scrolling past is no guess, so it is neither stored nor announced.
+    // Scrolling past is no guess, so it isn't announced, and the question is open again on the next visit.
     if (!form.dataset.state) {
       this.status.setAttribute('aria-live', 'off');
       this.showVerdict();
@@ -114,11 +135,11 @@ class Question {
     form.dispatchEvent(new Event('settled'));
   }
 
-  /** Stores the guess, or that there was none, and gives the verdict. @param {boolean} [isAboutToBeCovered] */
+  /** Stores the guess, and gives the verdict. @param {boolean} [isAboutToBeCovered] */
   settle(isAboutToBeCovered = false) {
     const { form, plate, veil } = this;
     if (form.dataset.state) return;
-    progress.put('predicted', this.key, this.guess()?.value ?? '');
+    this.store();
     veil?.lift();
     const { verdict, answerText } = this.showVerdict();
     // A room gives the verdict in a line of its own.
@@ -142,7 +163,7 @@ class Question {
     }
     if (hadFocus) form.focus({ preventScroll: true });
     this.openVerdictsOfHistory();
-    const verdict = verdictOn(guess?.dataset.letter, answer?.dataset.letter, isRunChanged);
+    const verdict = verdictOn(guess?.dataset.letter, answer?.dataset.letter, { isRunChanged, wasSeen: this.wasSeen() });
     const answerText = answer?.parentElement?.querySelector('span')?.textContent ?? '';
     // A listener can't glance at the choices to see what the letter stands for.
     const spoken = Object.assign(document.createElement('span'), { className: 'vh', textContent: ` ${answerText}` });
@@ -181,8 +202,9 @@ class Question {
   /** Forgets the guess. */
   forget() {
     progress.remove('predicted', this.key);
+    progress.remove('seen', this.key);
     for (const input of this.inputs) input.checked = false;
-    this.isBusy = false;
+    this.isPlayed = this.isStoredHere = false;
     this.veil?.lower();
     this.reopen('reopened');
   }

@@ -1,15 +1,57 @@
-// Paper.
-document.addEventListener('click', ({ target }) => { if (target.closest?.('[data-print]')) print(); });
-// Not every browser's styles can open what is shut, as print.css does.
-let shut = [];
-let folded = [];   // what stands beside a live lab: its words
+// @ts-check
+// Prepares a page for paper, and puts it back afterwards.
+
+/** Not every browser's styles can open these, as print.css does. */
+const FOLDED =
+  '.aims, details.recall, .hint details, .html-block details, li > details:not([class]), .alt, .board-judge';
+
+/** A copy of each lab in a lesson as the page opened, before any of them can be live. */
+const posters = [...document.querySelectorAll('main.lesson .place')].flatMap((place) => {
+  const poster = place.querySelector(':scope > .plate')?.cloneNode(true);
+  return poster instanceof Element ? [{ place, poster }] : [];
+});
+
+/** The ids of the labs that the reader has worked with, or was linked to. Answering a question doesn't count. */
+const usedLabs = new Set();
+for (const type of ['pointerup', 'keydown', 'click', 'landed']) {
+  document.addEventListener(type, ({ target }) => {
+    const used = target instanceof Element && target.closest('.plate, [data-evidence]:not(.predict)');
+    if (used) usedLabs.add(used.getAttribute('data-evidence') ?? used.id);
+  });
+}
+
+/** @type {(() => void)[]} */
+const undoSteps = [];
+
+/** @param {string} selector @param {string} attribute @param {boolean} isSet */
+const toggleAll = (selector, attribute, isSet) => {
+  for (const element of document.querySelectorAll(selector)) {
+    if (element.hasAttribute(attribute) === isSet) continue;
+    element.toggleAttribute(attribute, isSet);
+    undoSteps.push(() => element.toggleAttribute(attribute, !isSet));
+  }
+};
+
+/** A lab prints at its start, however far the text has taken it. Only a page with answers has the reader's own runs. */
+const showPosters = () => {
+  const hasAnswers = !document.querySelector('#print-answers:not(:checked)');
+  for (const { place, poster } of posters.filter(({ poster }) => !hasAnswers || !usedLabs.has(poster.id))) {
+    // It comes first, so that the ids in its picture refer to itself. print.css hides the lab after it.
+    place.prepend(poster);
+    undoSteps.push(() => poster.remove());
+  }
+};
+
+const undo = () => undoSteps.splice(0).forEach((step) => step());
+
+document.addEventListener('click', ({ target }) => {
+  if (target instanceof Element && target.closest('[data-print]')) print();
+});
 addEventListener('beforeprint', () => {
-  shut = [...document.querySelectorAll(':is(.aims, details.recall, .hint details, .html-block details, li > details:not([class]), .alt, .board-judge):not([open])')];
-  for (const one of shut) one.open = true;
-  folded = [...document.querySelectorAll(':is(.closer, [data-sheet="words"])')].filter(one => one.hidden);
-  for (const one of folded) one.hidden = false;
+  undo();
+  showPosters();
+  toggleAll(FOLDED, 'open', true);
+  // A live lab's transcript is in one of its sheets.
+  toggleAll('.closer, [data-sheet="words"]', 'hidden', false);
 });
-addEventListener('afterprint', () => {
-  for (const one of shut) one.open = false;
-  for (const one of folded) one.hidden = true;
-});
+addEventListener('afterprint', undo);

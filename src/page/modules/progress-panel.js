@@ -1,61 +1,114 @@
+// @ts-check
+// The home page's panel that counts the reader's progress, saves it as a file, loads it from one, and erases it.
 import { bookmarks } from './bookmarks.js';
 import { showRead } from './lessons-read.js';
 import { BROUGHT_MAX, progress } from './progress.js';
 import { offerOnHomePage } from './resume.js';
+import { parseJson } from './storage.js';
 
-// What is kept: taken away, brought back, erased.
-const kept = document.querySelector('[data-progress]');
-if (kept) {
-  const say = text => { kept.querySelector('[data-progress-said]').textContent = text; };
-  const plural = (n, one) => `${n} ${one}${n === 1 ? '' : 's'}`;
+const FILE_NAME = 'cutset-progress.json';
+
+/** @param {import('./progress.js').Progress} all */
+const hasEntries = (all) => Object.values(all).some((entries) => Object.keys(entries).length > 0);
+
+/** @param {number} count @param {string} noun @param {string} verb */
+const counted = (count, noun, verb) => `${count} ${noun}${count === 1 ? '' : 's'} ${verb}`;
+
+/** Returns what the reader has done, or nothing if they have only a place. */
+const summary = () => {
+  const { read, predicted, passed } = progress.count();
+  const { scripts = {}, sheets = {} } = progress.load();
+  const scriptCount = Object.keys(scripts).filter((key) => !key.includes('/')).length;
+  const sheetCount = Object.keys(sheets).length;
+  if (read + predicted + passed + scriptCount + sheetCount === 0) return undefined;
+  const counts = [
+    counted(read, 'lesson', 'read'),
+    counted(predicted, 'prediction', 'made'),
+    counted(passed, 'challenge', 'passed'),
+  ];
+  if (scriptCount > 0) counts.push(counted(scriptCount, 'script', 'written'));
+  if (sheetCount > 0) counts.push(counted(sheetCount, 'worksheet', 'filled in'));
+  return `${counts.join(', ')}.`;
+};
+
+const exportFile = () => {
+  const places = bookmarks.load();
+  const text = JSON.stringify({ ...progress.load(), bookmarks: bookmarks.isEmpty(places) ? undefined : places });
+  const href = URL.createObjectURL(new Blob([text], { type: 'application/json' }));
+  Object.assign(document.createElement('a'), { href, download: FILE_NAME }).click();
+  setTimeout(() => URL.revokeObjectURL(href), 1000);
+};
+
+/** Returns what to tell the reader. @param {File} file */
+const importFile = async (file) => {
+  // It may be gone since it was chosen.
+  const text = file.size <= BROUGHT_MAX ? await file.text().catch(() => '') : '';
+  const found = progress.parse(text);
+  const places = bookmarks.clean(parseJson(text)?.bookmarks);
+  if (!found || (!hasEntries(found) && bookmarks.isEmpty(places))) {
+    return 'This file holds no progress that this version can read. Nothing was changed.';
+  }
+  if (!progress.add(found)) {
+    return 'This browser has no room for it: its storage is full or switched off. Nothing was changed.';
+  }
+  if (bookmarks.isEmpty(places) || bookmarks.add(places)) return 'Loaded. What was here already is kept too.';
+  return 'Loaded, but this browser’s storage has no room for your place in the lessons.';
+};
+
+/** @param {Element} panel */
+const runPanel = (panel) => {
+  /** @param {string} name */
+  const part = (name) => /** @type {HTMLElement} */ (panel.querySelector(`[data-progress-${name}]`));
+  /** @param {string} name */
+  const button = (name) => /** @type {HTMLButtonElement} */ (panel.querySelector(`[data-progress-do="${name}"]`));
+  const fileInput = /** @type {HTMLInputElement} */ (panel.querySelector('input[type="file"]'));
+  /** @param {string} text */
+  const say = (text) => part('said').replaceChildren(text);
+
   const show = () => {
-    const { read, predicted, passed } = progress.count();
-    const scripts = Object.keys(progress.load().scripts ?? {}).filter(key => !key.includes('/')).length;
-    const none = read + predicted + passed + scripts === 0;
-    const hasPlace = bookmarks.lastLesson() !== '' || Object.keys(progress.load().predicted).length > 0;
-    kept.querySelector('[data-progress-count]').textContent = none
-      ? hasPlace ? 'Only your place is kept so far.' : 'Nothing is kept yet.'
-      : `${plural(read, 'lesson')} read, ${plural(predicted, 'prediction')} made, ${plural(passed, 'challenge')} passed${scripts ? `, ${plural(scripts, 'script')} written` : ''}.`;
-    kept.querySelector('[data-progress-do="save"]').disabled = none;
-    kept.querySelector('[data-progress-do="erase"]').disabled = none && !hasPlace;
-    kept.querySelector('[data-progress-safari]').hidden = none || !('GestureEvent' in window) || navigator.standalone;
+    const done = summary();
+    const isEmpty = !hasEntries(progress.load()) && bookmarks.isEmpty(bookmarks.load());
+    part('count').textContent = done ?? (isEmpty ? 'Nothing is kept yet.' : 'Only your place is kept so far.');
+    button('save').disabled = button('erase').disabled = isEmpty;
+    part('safari').hidden = !done || !('GestureEvent' in window) || Boolean(Reflect.get(navigator, 'standalone'));
     showRead();
+    offerOnHomePage();
   };
-  const sure = on => {
-    kept.querySelector('[data-progress-sure]').hidden = !on;
-    kept.querySelector('[data-progress-acts]').hidden = on;
-    kept.querySelector(`[data-progress-do="${on ? 'keep' : 'load'}"]`).focus();
+  /** @param {boolean} isAsking */
+  const askToErase = (isAsking) => {
+    part('sure').hidden = !isAsking;
+    part('acts').hidden = isAsking;
+    button(isAsking ? 'keep' : 'load').focus();
+    say('');
   };
-  const file = kept.querySelector('input[type="file"]');
-  const acts = {
-    save() {
-      const link = document.createElement('a');
-      link.href = URL.createObjectURL(new Blob([JSON.stringify(progress.load())], { type: 'application/json' }));
-      link.download = 'cutset-progress.json';
-      link.click();
-      setTimeout(() => URL.revokeObjectURL(link.href), 1000);
-      say('Saved as cutset-progress.json.');
-    },
-    load() { say(''); file.click(); },
-    erase: () => { sure(true); say(''); },
-    keep: () => sure(false),
-    gone() { progress.erase(); bookmarks.erase(); offerOnHomePage(); sure(false); show(); say('Erased.'); },
-  };
-  kept.addEventListener('click', event => {
-    const button = event.target.closest('[data-progress-do]');
-    if (button) acts[button.dataset.progressDo]?.();
+
+  button('save').addEventListener('click', () => {
+    exportFile();
+    say(`Saved as ${FILE_NAME}.`);
   });
-  file.addEventListener('change', async () => {
-    const [chosen] = file.files;
-    if (!chosen) return;
-    // It may be gone since it was chosen.
-    const found = chosen.size <= BROUGHT_MAX ? progress.parse(await chosen.text().catch(() => '')) : null;
-    file.value = '';
-    const some = found && Object.values(found).some(all => Object.keys(all).length > 0);
-    if (some) {
-      say(progress.add(found) ? 'Loaded. What was here already is kept too.' : 'This browser has no room for it: its storage is full or switched off. Nothing was changed.');
-      show();
-    } else say('This file holds no progress that this version can read. Nothing was changed.');
+  button('load').addEventListener('click', () => {
+    say('');
+    fileInput.click();
+  });
+  button('erase').addEventListener('click', () => askToErase(true));
+  button('keep').addEventListener('click', () => askToErase(false));
+  button('gone').addEventListener('click', () => {
+    progress.erase();
+    bookmarks.erase();
+    askToErase(false);
+    show();
+    say('Erased.');
+  });
+  fileInput.addEventListener('change', async () => {
+    const file = fileInput.files?.[0];
+    if (!file) return;
+    const outcome = await importFile(file);
+    fileInput.value = '';
+    show();
+    say(outcome);
   });
   show();
-}
+  for (const type of ['storage', 'pageshow']) addEventListener(type, show);
+};
+
+document.querySelectorAll('[data-progress]').forEach(runPanel);

@@ -1,13 +1,12 @@
 // @ts-check
-// Keeps the reader's bookmark up to date, and leads back to it from the home page and from the top of a lesson.
+// Leads back to the reader's place, from the home page and from the top of a lesson.
 import { bookmarks } from './bookmarks.js';
 import { here } from './common.js';
-import { currentHeading, sectionHeadings } from './sections.js';
+import { progress } from './progress.js';
+import { sectionHeadings } from './sections.js';
 
 /** @typedef {import('./bookmarks.js').Bookmark} Bookmark */
 
-/** A section counts once the page has rested in it for this long, and not while it flies past. */
-const REST_MS = 400;
 /** The longest title of a route that fits the home page's button. */
 const ROUTE_TITLE_MAX = 12;
 
@@ -20,56 +19,7 @@ const urlOf = (lessonUrl, { section, route }) => {
 };
 
 /** @param {{ search: string }} address */
-const routeIn = ({ search }) => new URLSearchParams(search).get('route') ?? '';
-
-/** Moves on to what an ending offers next, unless the reader is already some way into that. @param {string} lesson @param {Element} ending */
-const finish = (lesson, ending) => {
-  bookmarks.remove(lesson);
-  const links = /** @type {NodeListOf<HTMLAnchorElement>} */ (ending.querySelectorAll('[data-leads-to]:not(.before)'));
-  const link = [...links].find((it) => it.offsetParent);
-  const next = link?.dataset.leadsTo;
-  if (!link || !next) return;
-  const start = { section: decodeURIComponent(link.hash.slice(1)), title: '', route: routeIn(link) };
-  bookmarks.put(next, (!start.route && bookmarks.get(next)) || start);
-};
-
-/** @param {string} lesson */
-const record = (lesson) => {
-  const [turn, summary] = ['.turn', '.is-summary.is-on'].map((selector) => document.querySelector(selector));
-  const hasReached = (/** @type {Element} */ part) => part.getBoundingClientRect().top < innerHeight;
-  if (turn && hasReached(turn)) return finish(lesson, turn);
-  const isRouteOver = summary && hasReached(summary);
-  if (isRouteOver && summary.getBoundingClientRect().bottom > 0) return finish(lesson, summary);
-  const heading = currentHeading();
-  // Opening a lesson at its top doesn't lose the place further down.
-  const isAtTop = (!heading || heading === sectionHeadings[0]) && !location.hash;
-  const bookmark = {
-    section: heading?.id ?? '',
-    title: heading?.textContent ?? '',
-    route: isRouteOver ? '' : routeIn(location),
-  };
-  bookmarks.put(lesson, (isAtTop && bookmarks.get(lesson)) || bookmark);
-};
-
-/** @param {string} lesson */
-const followReader = (lesson) => {
-  let restTimer = 0;
-  // A page that is left on its way to the address's section would record one that it only passes.
-  let isArriving = Boolean(location.hash);
-  const save = () => {
-    isArriving = false;
-    if (restTimer) record(lesson);
-    clearTimeout(restTimer);
-    restTimer = 0;
-  };
-  const onMove = () => {
-    clearTimeout(restTimer);
-    restTimer = setTimeout(save, REST_MS);
-  };
-  addEventListener('scroll', onMove, { passive: true });
-  addEventListener('pagehide', () => isArriving || save());
-  if (location.hash) onMove();
-};
+export const routeIn = ({ search }) => new URLSearchParams(search).get('route') ?? '';
 
 /** @param {string} lesson */
 const offerInLesson = (lesson) => {
@@ -84,18 +34,30 @@ const offerInLesson = (lesson) => {
 const begin = document.querySelector('a[data-begin]');
 const beginAsWritten = { href: begin?.getAttribute('href') ?? '', text: begin?.textContent ?? '' };
 
-/** Turns the home page's *Begin* into *Continue*, or back again if nothing is stored. */
+/** Returns the lesson to continue with, as its link in the home page's list, and the place in it. */
+const findNext = () => {
+  const links = [.../** @type {NodeListOf<HTMLAnchorElement>} */ (document.querySelectorAll('a.listed[data-lesson]'))];
+  const isRead = (/** @type {HTMLAnchorElement} */ link) => progress.get('read', link.dataset.lesson ?? '');
+  const target = bookmarks.target();
+  const link = links.find(({ dataset }) => dataset.lesson === target?.lesson);
+  if (target && link && (target.section || target.route || !isRead(link))) return { link, bookmark: target };
+  // There is no place, or it is the top of a lesson that has been read.
+  const last = link ?? links.findLast(isRead);
+  const unread = last && [...links.slice(links.indexOf(last)), ...links].find((other) => !isRead(other));
+  if (!unread) return undefined;
+  const bookmark = bookmarks.get(unread.dataset.lesson ?? '');
+  return { link: unread, bookmark: { section: '', title: '', ...bookmark, route: '' } };
+};
+
+/** Turns the home page's *Begin* into *Continue*, or back again if there is nothing to continue with. */
 export const offerOnHomePage = () => {
   if (!begin) return;
-  const lesson = bookmarks.lastLesson();
-  const [link, bookmark] = [
-    document.querySelector(`a.listed[data-lesson="${CSS.escape(lesson)}"]`),
-    bookmarks.get(lesson),
-  ];
-  if (!(link instanceof HTMLAnchorElement) || !bookmark) {
+  const next = findNext();
+  if (!next) {
     begin.setAttribute('href', beginAsWritten.href);
     return begin.replaceChildren(beginAsWritten.text);
   }
+  const { link, bookmark } = next;
   const place = document.createElement('small');
   place.textContent = bookmark.title || (link.querySelector('span')?.textContent ?? '');
   begin.setAttribute('href', urlOf(link.href, bookmark));
@@ -107,10 +69,13 @@ export const offerOnHomePage = () => {
   );
 };
 
-if (here) {
-  offerInLesson(here);
-  followReader(here);
-}
+if (here) offerInLesson(here);
 offerOnHomePage();
 // Going back may bring the home page out of the browser's cache.
 addEventListener('pageshow', offerOnHomePage);
+
+// A reader who picks a finished route on the home page takes it anew.
+document.addEventListener('click', ({ target }) => {
+  const link = begin && target instanceof Element && target.closest('a');
+  if (link && bookmarks.isFinished(routeIn(link))) bookmarks.reopenRoute(routeIn(link));
+});

@@ -8,3 +8,8 @@ export const store = {
     try { value === null ? localStorage.removeItem(`cutset.${key}`) : localStorage.setItem(`cutset.${key}`, value); return true; } catch { return false; /* storage is off */ }
   },
 };
+
+/** Returns `null` if the text isn't JSON. @param {string} text @returns {any} */
+export const parseJson = text => {
+  try { return JSON.parse(text); } catch { return null; }
+};

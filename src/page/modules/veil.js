@@ -1,11 +1,10 @@
 // @ts-check
 // A veil hides an answer or a solution in its place, until the reader plays, presses or scrolls on.
 import { root } from './common.js';
+import { READING_LINE, isBesideText, isInWindow, topEdge } from './viewport.js';
 
-/** Text is taken to be read once its top is this far up the window, as a share of the window's height. */
-export const READING_LINE = 0.6;
-/** A reader who scrolls back sooner than this has only overshot, and finds the veil again. */
-const READ_AFTER_MS = 2500;
+/** A reader who has had the text in view for less than this has only overshot, and finds the veil again. */
+const SEEN_AFTER_MS = 1500;
 
 /** Browsers page down by about this share of the window. */
 const PAGE_STEP = 0.9;
@@ -16,8 +15,9 @@ const TAKES_KEYS = 'button, input, select, textarea, summary, dialog, .plate';
  * The question or the challenge that a veil belongs to.
  * @typedef {object} VeilOwner
  * @property {Element} prompt Its choices, or its goals and buttons. The veil stays while any of this is in sight.
- * @property {(edge: number) => boolean} isLeft Whether the reader has passed it by, even if the veil is still far below.
+ * @property {Element | null} plate Its lab.
  * @property {(how: 'press' | 'scroll') => void} [onLift] Also called when the reader scrolls to text that is already shown.
+ * @property {() => void} [onSeen] Called when a reader who has scrolled on has had time to take in the answer.
  * @property {() => void} [onReturn] Called when the veil comes back by itself.
  */
 
@@ -29,9 +29,6 @@ for (const type of ['scroll', 'resize', 'pageshow']) {
 
 /** In a room, a page is scrolled for its reader, and the question may yet be put to everyone. */
 export const isInRoom = () => root.matches('.has-room, .is-projector') || window.name === 'cutset-room';
-
-/** Returns the y in the window at which text goes under the bar. */
-const topEdge = () => Math.max(document.querySelector('.bar')?.getBoundingClientRect().bottom ?? 0, 0);
 
 /** @param {KeyboardEvent} event */
 const pagesDown = ({ key, shiftKey, defaultPrevented, target }) =>
@@ -51,6 +48,43 @@ addEventListener('keydown', (event) => {
 });
 
 /**
+ * Whether the reader may still be studying a lab that scrolls with the text: its picture or its sentence is below the edge.
+ * @param {Element | null} plate
+ * @param {number} edge
+ */
+const isStudied = (plate, edge) => {
+  const place = plate?.closest('.place');
+  if (!plate || !place || isBesideText(place)) return false;
+  // A lab that is docked or fills the screen has left its place, which is what the reader scrolls past.
+  const lastRow = plate.querySelector('.now, .board-picture') ?? plate;
+  const offset = lastRow.getBoundingClientRect().bottom - plate.getBoundingClientRect().top;
+  const { top, bottom } = place.getBoundingClientRect();
+  return Math.min(top + offset, bottom) >= edge;
+};
+
+/** Returns a stopwatch that calls back once it has run for this long in all. @param {number} ms @param {() => void} onDone */
+const stopwatch = (ms, onDone) => {
+  let remainingMs = ms;
+  /** @type {{ timer: number, since: number } | undefined} */
+  let running;
+  /** @param {boolean} shouldRun */
+  const run = (shouldRun) => {
+    if (shouldRun) {
+      running ??= { timer: setTimeout(onDone, remainingMs), since: performance.now() };
+    } else if (running) {
+      clearTimeout(running.timer);
+      remainingMs -= performance.now() - running.since;
+      running = undefined;
+    }
+  };
+  const reset = () => {
+    run(false);
+    remainingMs = ms;
+  };
+  return { run, reset };
+};
+
+/**
  * Returns the veil of a question or of a challenge, or nothing if it has none.
  * @param {string} ownerId
  * @param {VeilOwner} owner
@@ -61,18 +95,17 @@ export const attachVeil = (ownerId, owner) => {
   let isPassed = false;
   let isLiftedForGood = false;
   let isAskedFor = false;
-  let readTimer = 0;
+  const timeInView = stopwatch(SEEN_AFTER_MS, () => {
+    isLiftedForGood = true;
+    owner.onSeen?.();
+  });
 
   const isScrolledPast = () => {
     if (isInRoom() || element.hasAttribute('data-held')) return false;
     const edge = topEdge();
-    const isAtEnd = scrollY > 0 && scrollY + innerHeight >= root.scrollHeight - 1;
-    const isBeingRead = element.getBoundingClientRect().top < innerHeight * READING_LINE;
-    return isAtEnd || (owner.prompt.getBoundingClientRect().bottom < edge && (isBeingRead || owner.isLeft(edge)));
-  };
-  const stopTimer = () => {
-    clearTimeout(readTimer);
-    readTimer = 0;
+    const isAtEnd = scrollY + innerHeight >= root.scrollHeight - 1;
+    const isBeingRead = isAtEnd || element.getBoundingClientRect().top < innerHeight * READING_LINE;
+    return isBeingRead && owner.prompt.getBoundingClientRect().bottom < edge && !isStudied(owner.plate, edge);
   };
   const lift = () => {
     isLiftedForGood = isAskedFor = true;
@@ -80,7 +113,7 @@ export const attachVeil = (ownerId, owner) => {
   };
   const lower = () => {
     isPassed = isLiftedForGood = isAskedFor = false;
-    stopTimer();
+    timeInView.reset();
     element.setAttribute('data-veiled', '');
   };
   const press = () => {
@@ -96,12 +129,11 @@ export const attachVeil = (ownerId, owner) => {
       element.removeAttribute('data-veiled');
       owner.onLift?.('scroll');
     } else if (wasPassed && !isPassed && !isLiftedForGood) {
-      lower();
+      element.setAttribute('data-veiled', '');
       owner.onReturn?.();
     }
-    const { top, bottom } = element.getBoundingClientRect();
-    if (!isPassed || top > innerHeight || bottom < 0) stopTimer();
-    else readTimer ||= setTimeout(() => (isLiftedForGood = true), READ_AFTER_MS);
+    // The lab follows the text, so it shows the answer too.
+    timeInView.run(isPassed && !isLiftedForGood && (isInWindow(element) || isInWindow(owner.plate)));
   });
 
   const button = element.querySelector('[data-lift]');

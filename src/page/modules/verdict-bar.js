@@ -1,5 +1,6 @@
 // @ts-check
 // The verdict on a guess, at the bottom of the window, for a reader who can't see the question.
+import { isInWindow } from './viewport.js';
 
 /** @type {AbortController | undefined} */
 let shown;
@@ -42,10 +43,6 @@ export const showVerdictBar = ({ verdict, answerText }, answer, plate) => {
   (document.fullscreenElement === plate ? plate : document.body).append(bar);
 
   signal.addEventListener('abort', () => bar.remove());
-  const isInWindow = (/** @type {Element | null} */ part) => {
-    const box = part?.getBoundingClientRect();
-    return box && box.bottom > 0 && box.top < innerHeight;
-  };
   const onScroll = () => {
     const text = answer.querySelector('.recall');
     const hasReadOn = (text?.getBoundingClientRect().top ?? 0) < 0;

@@ -24,6 +24,7 @@ export async function launchFirefox({ width, height }) {
     press: async (selector) => (await page.$(selector)).click(),
     click: (x, y) => page.mouse.click(x, y),
     key: (name) => page.keyboard.press(name),
+    resize: (size) => page.setViewport(size),
     close: () => browser.close(),
   };
 }

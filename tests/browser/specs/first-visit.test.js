@@ -6,6 +6,7 @@ import { findings } from '../lib/axe.js';
 import { launch, phone, places, until, visit } from '../lib/browser.js';
 import { asOpened } from '../lib/plate.js';
 import { isInSight, scrollTo } from '../lib/questions.js';
+import { jumpTo, readTo } from '../lib/reading.js';
 import { pages, serve } from '../lib/site.js';
 
 describe('a visitor', () => {
@@ -93,7 +94,9 @@ describe('a visitor', () => {
         await page.waitForURL(site.at(`${lesson}#incident`));
       }
 
-      await page.locator('.turn').scrollIntoViewIfNeeded();
+      await page.clock.install();
+      await jumpTo(page, 'h1');
+      await readTo(page, '.turn');
       await bookmarked(page, 'the-replicated-log');
       await page.goto(site.at(pages.home));
       const next = page.getByRole('link', { name: 'Continue with lesson 19 The replicated log' });
@@ -111,6 +114,28 @@ describe('a visitor', () => {
     await page.getByRole('link', { name: 'Continue “20 minutes” One gift card, two tabs' }).tap();
     for (const name of ['Next stop', 'Summary']) await page.getByRole('link', { name, exact: true }).tap();
     await bookmarked(page, 'the-computer');
+  });
+
+  test('keeps their place and gets no tick for a look at a route’s summary', async (t) => {
+    const page = await open(t, 'agreement/replacing-a-server/?route=raft');
+    await page.clock.install();
+    await jumpTo(page, '#incident');
+    await page.getByRole('link', { name: 'Summary', exact: true }).click();
+    await jumpTo(page, '.is-summary.is-on');
+    await page.goto(site.at(pages.home));
+    assert.match(await page.locator('[data-begin]').getAttribute('href'), /replacing-a-server\/\?route=raft#incident$/);
+    assert.equal(await page.locator('a.is-done').count(), 0);
+  });
+
+  test('is led along a finished route again only after choosing it again', async (t) => {
+    const page = await open(t, 'agreement/electing-a-leader/?route=20-minutes#route:20-minutes');
+    await bookmarked(page, 'finishedRoutes');
+    await page.goto(site.at(pages.home));
+    assert.match(await page.locator('[data-begin]').innerText(), /^Continue with lesson 1\s/);
+    await page.getByRole('link', { name: 'Or take 20 minutes' }).click();
+    await bookmarked(page, '"stop"');
+    await page.goto(site.at(pages.home));
+    assert.match(await page.locator('[data-begin]').innerText(), /^Continue “20\sminutes”\sOne payment/);
   });
 
   test('begins anew if the bookmark’s lesson is gone', async (t) => {

@@ -86,21 +86,23 @@ describe('a question', () => {
     ['a laptop', laptop],
     ['a phone', phone],
   ]) {
-    test(`that is scrolled past moves its lab, stores nothing, and opens again after an overshoot, on ${place}`, async (t) => {
-      const { page, form, plate, state, guesses } = await open(t, options);
+    test(`that is scrolled past moves its lab, opens again after an overshoot, and counts no later guess, on ${place}`, async (t) => {
+      const { page, form, veil, plate, choice, button, state, guesses } = await open(t, options);
+      const readOn = () => (options === phone ? scrollTo(veil, 150) : scrollTo(form.locator('output'), 40));
       const controls = plate.root.locator('.row button, .coming, [data-do="attack"], .speed').filter({ visible: true });
       assert.deepEqual([await state(), await controls.count()], [OPEN, 0]);
       assert.deepEqual(await findings(page, '.is-opening'), []);
       await restoreSticky(page);
-      await scrollTo(form.locator('output'), 40);
+      await readOn();
       assert.deepEqual(await state(), ['skipped', false]);
       await scrollTo(form, 70);
       assert.deepEqual(await state(), OPEN);
       await plate.until('the opening', ({ us }) => us === OPENS_US);
 
-      await scrollTo(form.locator('output'), 40);
+      await readOn();
       await plate.until('the answer', ({ us }) => us === ANSWER_US);
       assert.ok((await controls.count()) > 3);
+      assert.equal(await veil.locator('.still').isVisible(), options === phone, 'the lab or its picture is in sight');
       assert.deepEqual(await guesses(), {});
       assert.equal(await plate.root.getByRole('alert').textContent(), '', 'a screen reader is not interrupted');
 
@@ -112,8 +114,81 @@ describe('a question', () => {
       assert.deepEqual(await state(), ['skipped', false], 'an answer that has been read stays');
       await page.reload();
       assert.deepEqual([(await (await asOpened(page, 'twice')).state()).us, await state()], [OPENS_US, OPEN]);
+
+      await choice('b').click();
+      await button('Play, and see').click();
+      await until('the verdict', state, ([now]) => now === 'kept');
+      assert.match(await form.getByRole('status').textContent(), /^You chose b after seeing the answer, b\./);
+      assert.deepEqual(await guesses(), { 'slow-dead-or-lost/whats-left': '' });
     });
   }
+
+  for (const [width, height] of [
+    [390, 664],
+    [390, 844],
+    [360, 640],
+    [664, 390],
+    [768, 1024],
+  ]) {
+    test(`stays open while its lab's picture or sentence is in sight, at ${width} × ${height}`, async (t) => {
+      const { veil, plate, state } = await open(t, { ...phone, viewport: { width, height } });
+      for (const part of [plate.root, plate.root.locator('.stage'), plate.now()]) {
+        await scrollTo(part, 45);
+        assert.deepEqual([await state(), (await plate.state()).us], [OPEN, OPENS_US]);
+      }
+      await scrollTo(veil, 150);
+      assert.deepEqual(await state(), ['skipped', false]);
+    });
+  }
+
+  test('keeps the guess of a reader who leaves while the lab is still playing', async (t) => {
+    const { choice, button, state, guesses } = await open(t, phone);
+    await choice('c').tap();
+    assert.deepEqual(await guesses(), {});
+    await button('Play, and see').tap();
+    assert.deepEqual([await guesses(), await state()], [{ 'slow-dead-or-lost/whats-left': 'c' }, OPEN]);
+  });
+
+  test('keeps the first guess when another tab still has it open', async (t) => {
+    const { page, veil, choice, guesses } = await open(t, laptop);
+    const other = await page.context().newPage();
+    await other.goto(page.url());
+    await other.locator('#whats-left input[value="a"]').click();
+    await other.getByRole('button', { name: 'Show the answer' }).first().click();
+    await choice('b').click();
+    await veil.getByRole('button', { name: 'Show the answer' }).click();
+    assert.deepEqual(await guesses(), { 'slow-dead-or-lost/whats-left': 'a' });
+  });
+
+  test('prints unmarked and with its lab at the start, unless the answers are printed too', async (t) => {
+    const { page, form, plate, choice, state } = await open(t, laptop);
+    const printed = async () => {
+      await page.evaluate(() => dispatchEvent(new Event('beforeprint')));
+      await page.emulateMedia({ media: 'print' });
+      const looks = await form.locator('.choice').evaluateAll((all) =>
+        all.map((label) => {
+          const [before, after] = ['::before', '::after'].map((part) => getComputedStyle(label, part));
+          const isMarked = [before, after].some(({ display, content }) => display !== 'none' && content !== 'none');
+          const [letter, text] = ['i', 'span'].map((part) => getComputedStyle(label.querySelector(part)));
+          return { isMarked, style: [letter.backgroundColor, text.color, text.fontWeight].join() };
+        }),
+      );
+      const us = await page.locator('[data-plate="twice"]:visible [data-clock]').getAttribute('data-us');
+      await page.emulateMedia({ media: 'screen' });
+      await page.evaluate(() => dispatchEvent(new Event('afterprint')));
+      const marked = looks.flatMap(({ isMarked }, index) => (isMarked ? ['abcd'[index]] : []));
+      return { marked, styles: new Set(looks.map(({ style }) => style)).size, us: Number(us) };
+    };
+    assert.deepEqual(await printed(), { marked: ['b'], styles: 1, us: OPENS_US });
+    await choice('c').click();
+    await plate.goTo(400);
+    await until('the verdict', state, ([now]) => now === 'kept');
+    await plate.now().click();
+    assert.deepEqual(await printed(), { marked: ['b'], styles: 1, us: 400_000 });
+    await page.getByLabel('Answers and hints').uncheck();
+    assert.deepEqual(await printed(), { marked: [], styles: 1, us: OPENS_US });
+    assert.equal((await plate.state()).us, 400_000, 'the screen is as it was');
+  });
 
   test('stays open while a choice is in sight, and Page Down stops at its answer', async (t) => {
     const { page, form, veil, state } = await open(t, laptop);

@@ -1,6 +1,7 @@
 // The progress store without a browser. `long/progress.test.js` tests the page that uses it.
 
 import assert from 'node:assert/strict';
+import { readFileSync } from 'node:fs';
 import { beforeEach, test } from 'node:test';
 import { bookmarks } from '../../../src/page/modules/bookmarks.js';
 import { BROUGHT_MAX, progress } from '../../../src/page/modules/progress.js';
@@ -37,11 +38,36 @@ test('bookmarks are written and read as version 1, and damaged ones count as non
   const bookmark = { section: 'incident', title: 'Once', route: 'raft' };
   bookmarks.put('quorums', bookmark);
   assert.deepEqual([...stored], [['cutset.bookmarks /', golden]]);
-  assert.deepEqual([bookmarks.lastLesson(), bookmarks.get('quorums'), bookmarks.get('constructor')], ['quorums', bookmark, undefined]);
+  assert.deepEqual([bookmarks.target().lesson, bookmarks.get('quorums'), bookmarks.get('constructor')], ['quorums', bookmark, undefined]);
   for (const text of ['', 'null', golden.slice(0, -1), golden.replace('"Once"', '7'), '{"version":1,"lessons":3}']) {
     stored.set('cutset.bookmarks /', text);
     assert.equal(bookmarks.get('quorums'), undefined, text);
   }
+});
+
+/** An exported file of version 1 with seen answers, a worksheet and bookmarks. Never change it. */
+const WITH_PLACE = readFileSync(new URL('../earlier/progress-with-place.json', import.meta.url), 'utf8').trim();
+
+test('a file with the reader’s place is written, imported and exported byte for byte', () => {
+  const exported = () => JSON.stringify({ ...progress.load(), bookmarks: bookmarks.load() });
+  progress.put('seen', 'quorums/which-is-newest', true);
+  progress.put('sheets', 'standing-still-safely/your-sheet', 'answers=size.fits&for=Odeon');
+  bookmarks.put('quorums', { section: 'incident', title: 'Once', route: 'raft' });
+  bookmarks.finishRoute('raft');
+  bookmarks.putStop({ lesson: 'electing-a-leader', section: 'cut-the-leader-away', title: 'Cut', route: '20-minutes' });
+  bookmarks.addPartsRead('quorums', [10, 0, 1]);
+  assert.equal(exported(), WITH_PLACE);
+  stored.clear();
+  assert.ok(progress.add(progress.parse(WITH_PLACE)) && bookmarks.add(bookmarks.clean(JSON.parse(WITH_PLACE).bookmarks)));
+  assert.equal(exported(), WITH_PLACE);
+});
+
+test('imported bookmarks say where to continue, but move no place that is already here', () => {
+  const place = (section) => ({ section, title: '', route: '' });
+  bookmarks.put('a', place('mine'));
+  bookmarks.put('b', place(''));
+  bookmarks.add(bookmarks.clean({ version: 1, last: 'a', lessons: { a: place('theirs'), b: place('theirs') }, stop: 7, finishedRoutes: [7], partsRead: { a: [20] } }));
+  assert.deepEqual(bookmarks.load(), { version: 1, last: 'a', lessons: { a: place('mine'), b: place('theirs') } });
 });
 
 test('a file of version 1 is imported and exported byte for byte', () => {

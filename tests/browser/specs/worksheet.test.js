@@ -4,6 +4,7 @@ import assert from 'node:assert/strict';
 import { after, before, describe, test } from 'node:test';
 import { findings } from '../lib/axe.js';
 import { launch, phone, until, visit } from '../lib/browser.js';
+import { isInSight } from '../lib/questions.js';
 import { serve } from '../lib/site.js';
 
 const lesson = 'operating-it/standing-still-safely/';
@@ -59,6 +60,41 @@ describe('the worksheet', () => {
     await page.evaluate(() => { location.hash = '#sheet=your-sheet&answers=size.writes,down.da'; });
     await page.getByText('A part of this link could not be read').waitFor();
     assert.deepEqual(await decided(page), ['Shard it.']);
+    await context.close();
+  });
+
+  test('is still filled in on return, and a link replaces it only on request', async () => {
+    const { page, context } = await open();
+    const name = page.locator('[data-for]');
+    const returnTo = async (hash) => {
+      await page.goto('about:blank');
+      await page.goto(site.at(lesson + hash));
+      await page.locator('.worksheet.is-live').waitFor();
+    };
+    await choice(page, 'size', 'writes').check();
+    await name.fill('Mine');
+    await returnTo('#decide');
+    assert.deepEqual([await decided(page), await name.inputValue()], [['Shard it.'], 'Mine']);
+
+    await returnTo(kept);
+    await choice(page, 'down', 'minute').check();
+    await button(page, 'Back to yours').click();
+    assert.deepEqual([await decided(page), await name.inputValue()], [['Shard it.'], 'Mine']);
+    await returnTo(kept);
+    await button(page, 'Replace yours with it').click();
+    await returnTo('');
+    assert.deepEqual(await decided(page), small);
+    await button(page, 'Clear').click();
+    await returnTo('');
+    assert.deepEqual([await decided(page), await name.inputValue()], [[], '']);
+    await context.close();
+  });
+
+  test('opens a link on a phone at the first decision, under the sheet’s title and the system’s name', async () => {
+    const { page, context } = await open(kept, phone);
+    const head = page.locator('.decisions-head');
+    assert.match(await head.innerText(), /^How distributed should it be\?\s+Odeon & <b>Rex$/);
+    for (const part of [head, page.locator('.decision b:visible').first()]) assert.ok(await part.evaluate(isInSight));
     await context.close();
   });
 

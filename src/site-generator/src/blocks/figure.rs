@@ -46,9 +46,8 @@ fn poster(context: &Context, lab: &Lab, block: &LabBlock, extras: viz::LessonMar
 }
 
 /// Renders a lab's picture at one moment, for a phone.
-pub(super) fn still(block: &LabBlock, at: Time) -> Result<Markup, Error> {
-    let run = block.lab.scenario.start().map_err(|error| Error::lab(&block.lab.id, error))?;
-    Ok(viz::render_still(&block.lab, &block.lesson_text, run, at))
+pub(super) fn still(context: &Context, block: &LabBlock, at: Time) -> Result<Markup, Error> {
+    context.cache.still(&context.path, &block.lab, &block.lesson_text, at).map(PreEscaped)
 }
 
 /// Renders a history exercise. If a prediction asks about it first, its verdicts start out hidden.

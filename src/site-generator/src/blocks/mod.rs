@@ -20,7 +20,7 @@ use course::{Block, LabBlock, Lesson, Origin, Prediction};
 use labs::HistoryExercise;
 use maud::{Markup, PreEscaped, html};
 
-use self::columns::{Fragment, Opening};
+use self::columns::Fragment;
 use self::veil::Veil;
 use crate::assets::bundles::{self, Bundle};
 use crate::components::context::Context;
@@ -150,7 +150,7 @@ impl<'a> BodyRenderer<'a> {
         self.add_text(prediction::question(prediction));
         self.predictions.push(prediction);
         if self.figure_ids.contains(&prediction.figure_id.as_str()) {
-            self.add_answer(prediction, None, true)?;
+            self.add_answer(prediction, None)?;
         }
         Ok(())
     }
@@ -158,20 +158,18 @@ impl<'a> BodyRenderer<'a> {
     /// Adds a figure, followed by the answers to earlier predictions about it. Each answer repeats the lab's main idea,
     /// `point`, if there is one.
     fn add_figure(&mut self, id: &'a str, markup: Markup, point: Option<&str>) -> Result<(), Error> {
-        let is_above_question = self.figure_ids.is_empty() && Opening::of(self.lesson) == Opening::FigureFirst;
         self.fragments.push(Fragment::Figure(markup.into_string()));
         self.figure_ids.push(id);
         for prediction in self.predictions.clone().into_iter().filter(|prediction| prediction.figure_id == id) {
-            self.add_answer(prediction, point, is_above_question)?;
+            self.add_answer(prediction, point)?;
         }
         Ok(())
     }
 
-    /// In one column, a lab that is above its question has scrolled away by now, so the answer gets a still picture.
-    fn add_answer(&mut self, prediction: &Prediction, point: Option<&str>, is_lab_above: bool) -> Result<(), Error> {
-        let block = self.lesson.page.lab(&prediction.figure_id).filter(|_| is_lab_above);
-        let still = match block.zip(prediction.at) {
-            Some((block, at)) => figure::still(block, at)?,
+    /// In one column the lab has scrolled away by now, so the answer gets a still picture.
+    fn add_answer(&mut self, prediction: &Prediction, point: Option<&str>) -> Result<(), Error> {
+        let still = match self.lesson.page.lab(&prediction.figure_id).zip(prediction.at) {
+            Some((block, at)) => figure::still(self.context, block, at)?,
             None => html! {},
         };
         self.open_veil(Veil::over_answer(&prediction.id, prediction::answer(prediction, point, &still)));

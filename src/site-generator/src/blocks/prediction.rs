@@ -19,7 +19,7 @@ pub(crate) fn question(prediction: &Prediction) -> Markup {
             ul.choices {
                 @for (shown_letter, &index) in ('a'..).zip(&prediction.order) {
                     li {
-                        label.choice {
+                        label.choice data-right[index == prediction.answer] {
                             input type="radio" name=(prediction.id) value=(choice_letter(index))
                                 data-letter=(shown_letter);
                             i { (shown_letter) } span { (lesson_html(&prediction.choices[index])) }

@@ -1,7 +1,7 @@
 //! Renders a worksheet as a form.
 //!
 //! The HTML lists every decision with the answers that lead to it, so it works on paper. `src/page/worksheet.js` hides
-//! the decisions that don't apply, and stores the answers in the URL.
+//! the decisions that don't apply, and keeps the answers.
 
 use course::worksheet::{Decision, Question, Worksheet};
 use maud::{Markup, html};
@@ -15,6 +15,8 @@ pub(super) fn render(sheet: &Worksheet) -> Markup {
             label.worksheet-for { span { "System" } input type="text" data-for maxlength="80"; }
             @for (number, question) in (1..).zip(&sheet.questions) { (render_question(number, question)) }
             div.decisions aria-live="polite" {
+                // A link to a finished sheet lands here, far below the title.
+                p.decisions-head.needs-script aria-hidden="true" { (lesson_html(&sheet.title)) " " b data-name {} }
                 @for topic in &sheet.topics {
                     div.topic {
                         p.topic-name { (lesson_html(&topic.name)) }
@@ -29,8 +31,10 @@ pub(super) fn render(sheet: &Worksheet) -> Markup {
                 button.btn type="button" value="print" { "Print this sheet" }
                 button.btn type="button" value="copy" { "Copy its link" }
                 button.btn.is-quiet type="button" value="clear" { "Clear" }
+                button.btn type="button" value="own" hidden { "Back to yours" }
+                button.btn type="button" value="adopt" hidden { "Replace yours with it" }
                 label.worksheet-link hidden { span.vh { "Link to this sheet" } input type="text" readonly; }
-                p role="status" { "Your answers are kept in this page’s address, and nowhere else." }
+                p role="status" { "Your answers are kept in this browser and in this page’s address." }
             }
         }
     }

@@ -1,7 +1,13 @@
-//! The section in which readers save, load or erase the progress that their browser stores.
+//! The controls for the progress that a reader's browser stores.
 
 use maud::{Markup, html};
 
+/// The checkbox that shows whether this lesson has been read, and changes that.
+pub(crate) fn read_checkbox() -> Markup {
+    html! { label.check.needs-script { input type="checkbox" data-read autocomplete="off"; "I have read this lesson" } }
+}
+
+/// The section in which readers save, load or erase their progress.
 pub(crate) fn render() -> Markup {
     let button = |action: &str, label: &str| {
         html! { button.btn type="button" data-progress-do=(action) { (label) } }
@@ -13,6 +19,7 @@ pub(crate) fn render() -> Markup {
                 p {
                     span data-progress-count { "Nothing is kept yet." }
                     " Progress stays in this browser, and nobody else sees it."
+                    " A lesson is ticked once you have read most of it; you can change that at its end."
                     span data-progress-safari hidden {
                         " Safari erases it once you have used Safari for seven days without a visit here."
                         " To keep it, save it as a file."

@@ -5,6 +5,8 @@ use std::sync::Mutex;
 
 use course::{Course, Entry};
 use labs::{Lab, LessonText};
+use registry::Run;
+use sim::Time;
 
 use crate::assets::Assets;
 use crate::error::Error;
@@ -17,8 +19,8 @@ use crate::error::Error;
 pub(crate) struct RenderCache {
     inputs: Option<(Course, Assets)>,
     fragments: Mutex<BTreeMap<FragmentKey, String>>,
-    /// Posters outlive an edit of their lesson, because drawing one runs its lab.
-    posters: Mutex<BTreeMap<String, Poster>>,
+    /// Posters and stills outlive an edit of their lesson, because drawing one runs its lab.
+    drawings: Mutex<BTreeMap<String, Drawing>>,
 }
 
 #[derive(Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -28,8 +30,8 @@ struct FragmentKey {
 }
 
 #[derive(Debug)]
-struct Poster {
-    /// The `Debug` output of everything that the poster was drawn from.
+struct Drawing {
+    /// The `Debug` output of everything that it was drawn from.
     inputs: String,
     html: String,
 }
@@ -73,15 +75,30 @@ impl RenderCache {
         lesson_text: &LessonText,
         markup: viz::LessonMarkup<'_>,
     ) -> Result<String, Error> {
-        let key = format!("{path}#{}", lab.id);
         let inputs = format!("{lab:?}{lesson_text:?}{markup:?}");
-        let posters = || self.posters.lock().expect("no thread panics while holding the lock");
-        if let Some(poster) = posters().get(&key).filter(|poster| poster.inputs == inputs) {
-            return Ok(poster.html.clone());
+        let draw = |mut run| viz::render_poster(lab, lesson_text, &mut run, markup);
+        self.get_or_draw(format!("{path}#{}", lab.id), inputs, lab, draw)
+    }
+
+    /// Like [`Self::poster`], for a lab's still picture at one moment.
+    pub(crate) fn still(&self, path: &str, lab: &Lab, lesson_text: &LessonText, at: Time) -> Result<String, Error> {
+        let draw = |run| viz::render_still(lab, lesson_text, run, at).into_string();
+        self.get_or_draw(format!("{path}#{}@{}", lab.id, at.0), format!("{lab:?}{lesson_text:?}"), lab, draw)
+    }
+
+    fn get_or_draw(
+        &self,
+        key: String,
+        inputs: String,
+        lab: &Lab,
+        draw: impl FnOnce(Run) -> String,
+    ) -> Result<String, Error> {
+        let drawings = || self.drawings.lock().expect("no thread panics while holding the lock");
+        if let Some(drawing) = drawings().get(&key).filter(|drawing| drawing.inputs == inputs) {
+            return Ok(drawing.html.clone());
         }
-        let mut run = lab.scenario.start().map_err(|error| Error::lab(&lab.id, error))?;
-        let html = viz::render_poster(lab, lesson_text, &mut run, markup);
-        posters().insert(key, Poster { inputs, html: html.clone() });
+        let html = draw(lab.scenario.start().map_err(|error| Error::lab(&lab.id, error))?);
+        drawings().insert(key, Drawing { inputs, html: html.clone() });
         Ok(html)
     }
 }

@@ -104,10 +104,10 @@ fn a_veil_covers_an_answer_and_the_text_after_it_up_to_the_next_heading() {
     let text = format!("## One\n\n{}{LAB}\nHINT\n\n## Two\n\nOPEN\n\n{}", question("first"), question("second"));
     let site = site(MIXED, &text);
     let (first, rest) = site[OURS].split_once("data-veil-of=\"first\"").unwrap().1.split_once("<h2 ").unwrap();
-    assert_page(first, &["Nein", "REASON", "HINT</p>\n</div>"], &["class=\"still\""]);
+    // On a phone, the lab has scrolled away by the time of either answer.
+    assert_page(first, &["Nein", "REASON", "HINT</p>\n</div>", "class=\"still\""], &[]);
     let (open, second) = rest.split_once("data-veil-of=\"second\"").unwrap();
     assert_page(open, &["OPEN"], &["data-veiled"]);
-    // Its lab has scrolled away on a phone.
     assert_page(second, &["REASON", "class=\"still\""], &[]);
 }
 

@@ -6,6 +6,7 @@ import { after, before, describe, test } from 'node:test';
 import { findings } from '../../lib/axe.js';
 import { launch, narrow, until, visit, wide } from '../../lib/browser.js';
 import { mount } from '../../lib/plate.js';
+import { readTo } from '../../lib/reading.js';
 import { pages, serve } from '../../lib/site.js';
 import { themes } from '../../lib/sizes.js';
 
@@ -55,7 +56,8 @@ describe('progress', () => {
     const plate = await mount(page, 'two-leaders');
     await choice(page, 'b').check();
     await plate.goTo(3_100);
-    await page.locator('.turn').scrollIntoViewIfNeeded();
+    await page.clock.install();
+    await readTo(page, '.turn');
     await until('the end to be noticed', () => kept(page), (all) => all?.read['electing-a-leader'] === true);
     await page.goto(site.at(pages.home));
     assert.equal(await count(page), '1 lesson read, 1 prediction made, 0 challenges passed.');

@@ -64,7 +64,9 @@ async function scrollThrough(isLaptop) {
     unpictured = unpictured.filter((form) => !isPictured(form));
     apart = apart.filter((form) => !isWhole(form));
     for (const form of all('.predict[data-state]')) {
-      if (shareInSight(form.querySelector('.choices')) > 0) spoilt.add(form.id);
+      const isLabBelow = !isLaptop && box(labOf(form)).top > box(form).top;
+      const parts = [form.querySelector('.choices'), ...(isLabBelow ? [pictureOf(form)] : [])];
+      if (parts.some((part) => shareInSight(part) > 0)) spoilt.add(form.id);
     }
   }
   return {

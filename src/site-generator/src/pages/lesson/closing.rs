@@ -4,8 +4,8 @@ use course::{Lesson, Source};
 use maud::{Markup, html};
 
 use crate::components::context::Context;
-use crate::components::report_link;
 use crate::components::text::lesson_html;
+use crate::components::{progress, report_link};
 use crate::outline;
 
 /// Renders review questions, each with a collapsed answer.
@@ -67,17 +67,15 @@ pub(super) fn sources(lesson: &Lesson) -> Markup {
     }
 }
 
-/// Renders the button that reopens the lesson's questions, and the link for reporting a problem.
+/// Renders the lesson's tick, the button that reopens its questions, and the link for reporting a problem.
 pub(super) fn actions(context: &Context, lesson: &Lesson) -> Markup {
-    let has_questions = lesson.page.predictions().next().is_some();
     html! {
-        @if has_questions || context.course.authorship.report_url.is_some() {
-            p.lesson-actions {
-                @if has_questions {
-                    button.btn.needs-script type="button" data-ask-all { "Ask this lesson’s questions again" }
-                }
-                (report_link::render(context))
+        p.lesson-actions {
+            (progress::read_checkbox())
+            @if lesson.page.predictions().next().is_some() {
+                button.btn.needs-script type="button" data-ask-all { "Ask this lesson’s questions again" }
             }
+            (report_link::render(context))
         }
     }
 }
@@ -94,7 +92,7 @@ fn citation(source: &Source) -> Markup {
     }
 }
 
-/// Renders a heading that links to itself, like those in the body.
+/// Renders a heading that links to itself, like those in the body. `modules/coverage.js` needs no reading below it.
 fn heading(anchor: &str, title: &str) -> Markup {
-    html! { h2 id=(anchor) { a href={ "#" (anchor) } { (title) } } }
+    html! { h2 id=(anchor) data-closing { a href={ "#" (anchor) } { (title) } } }
 }

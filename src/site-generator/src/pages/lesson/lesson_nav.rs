@@ -6,7 +6,7 @@ use maud::{Markup, html};
 use crate::components::context::Context;
 use crate::components::format::roman_numeral;
 use crate::components::icons::icon;
-use crate::components::{navigation, report_link, route_links};
+use crate::components::{navigation, progress, report_link, route_links};
 use crate::outline::{self, Kind};
 use crate::paths;
 
@@ -75,9 +75,7 @@ fn section_menu(context: &Context, lesson: &Lesson) -> Markup {
                             }
                         }
                     }
-                    @if context.course.authorship.report_url.is_some() {
-                        li.is-apart { (report_link::render(context)) }
-                    }
+                    li.is-apart { (progress::read_checkbox()) (report_link::render(context)) }
                 }
             }
         }

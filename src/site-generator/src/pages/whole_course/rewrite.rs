@@ -6,8 +6,8 @@ use crate::components::context::Context;
 use crate::components::text::escape;
 use crate::util::html_tokens::{self, ID_REFERENCE_ATTRIBUTES, decode};
 
-/// The classes of controls, and of placeholders that only a running lab fills.
-const INTERACTIVE_CLASSES: [&str; 15] = [
+/// The classes of controls, of placeholders that only a running lab fills, and of the stills that stand in for one.
+const INTERACTIVE_CLASSES: [&str; 16] = [
     "acts",
     "alt-run",
     "challenge-do",
@@ -19,6 +19,7 @@ const INTERACTIVE_CLASSES: [&str; 15] = [
     "predict-do",
     "route-next",
     "sheet-place",
+    "still",
     "toc",
     "tools",
     "transport",

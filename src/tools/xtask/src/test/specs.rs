@@ -22,10 +22,13 @@ const QUICK_TIER_SPECS: &[&str] = &[
     "lesson-endings",
     "partition-by-mouse",
     "predict",
+    "progress-model",
+    "reading-place",
     "room",
     "search",
     "share",
     "text-widths",
+    "worksheet",
 ];
 /// These need the app, the search index and the file reader, each of which Trunk's hooks have to add.
 const TRUNK_SPECS: &[&str] = &["dropped", "partition-by-mouse", "search"];
