@@ -144,7 +144,7 @@ class Reading {
       this.linkedY = undefined;
       return false;
     }
-    const isAtPlace = bookmarks.get(this.lesson)?.section === currentHeading()?.id;
+    const isAtPlace = bookmarks.get(this.lesson)?.section === (currentHeading()?.id ?? '');
     return !isAtPlace && bookmarks.target() !== undefined;
   }
 
