@@ -40,7 +40,7 @@ class Question {
       prompt: /** @type {HTMLElement} */ (form.querySelector('.choices')),
       plate: this.plate,
       onLift: (how) => this.pass(how),
-      onSeen: () => progress.put('seen', this.key, true),
+      onSeen: () => this.markSeen(),
       onReturn: () => this.reopen('unsettled'),
     });
     const answer = this.veil?.element.querySelector('[data-answer]')?.getAttribute('data-answer');
@@ -56,6 +56,13 @@ class Question {
   /** Whether the reader has seen the answer on an earlier visit, or in another tab. */
   wasSeen() {
     return !this.isStoredHere && (progress.get('seen', this.key) ?? progress.get('predicted', this.key)) !== undefined;
+  }
+
+  /** Remembers that the reader has scrolled on and read the answer, and says why they can no longer choose. */
+  markSeen() {
+    progress.put('seen', this.key, true);
+    this.form.setAttribute('data-seen', '');
+    this.status.textContent = `You read on, and saw that the answer is ${this.answer?.dataset.letter}.`;
   }
 
   /** Stores the guess, or that there was none. A choice that was made after seeing the answer is no guess. */
@@ -186,7 +193,7 @@ class Question {
   /** @param {'unsettled' | 'reopened'} [event] The second also takes back the reader's changes to the lab. */
   reopen(event) {
     const { form, plate } = this;
-    for (const name of ['data-state', 'data-met', 'data-read-past']) form.removeAttribute(name);
+    for (const name of ['data-state', 'data-met', 'data-read-past', 'data-seen']) form.removeAttribute(name);
     // A lab that is left playing must not answer a question further down the page.
     const isAfterLab = Boolean(form.closest('.is-after'));
     form.toggleAttribute('data-unread', isAfterLab);

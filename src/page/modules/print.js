@@ -49,9 +49,12 @@ document.addEventListener('click', ({ target }) => {
 });
 addEventListener('beforeprint', () => {
   undo();
+  const top = scrollY;
   showPosters();
   toggleAll(FOLDED, 'open', true);
   // A live lab's transcript is in one of its sheets.
   toggleAll('.closer, [data-sheet="words"]', 'hidden', false);
+  // The page is shorter on paper, which would leave it scrolled to another place.
+  undoSteps.push(() => scrollTo({ top, behavior: 'instant' }));
 });
 addEventListener('afterprint', undo);

@@ -27,7 +27,7 @@ const summary = () => {
     counted(passed, 'challenge', 'passed'),
   ];
   if (scriptCount > 0) counts.push(counted(scriptCount, 'script', 'written'));
-  if (sheetCount > 0) counts.push(counted(sheetCount, 'worksheet', 'filled in'));
+  if (sheetCount > 0) counts.push(counted(sheetCount, 'worksheet', 'saved'));
   return `${counts.join(', ')}.`;
 };
 

@@ -72,6 +72,10 @@ class Reading {
       else this.sampleSoon();
     });
     addEventListener('pagehide', () => this.restTimer && this.recordPlace());
+    document.addEventListener('click', ({ target }) => {
+      const link = target instanceof Element && target.closest('[data-leads-to]');
+      if (link) this.leaveFor(link);
+    });
     document.addEventListener('change', ({ target }) => {
       if (!(target instanceof HTMLInputElement) || !target.matches('[data-read]')) return;
       if (target.checked) this.tick();
@@ -146,6 +150,14 @@ class Reading {
     }
     const isAtPlace = bookmarks.get(this.lesson)?.section === (currentHeading()?.id ?? '');
     return !isAtPlace && bookmarks.target() !== undefined;
+  }
+
+  /** A reader who follows a link to the next lesson or stop continues there. @param {Element} link */
+  leaveFor(link) {
+    this.recordPlace();
+    clearTimeout(this.restTimer);
+    this.restTimer = 0;
+    continueWith(link);
   }
 
   tick() {

@@ -77,7 +77,7 @@ pub(crate) fn items(lesson: &Lesson) -> Vec<Item> {
 pub(crate) fn page_items(title: &str, deck: &str, page: &Page) -> Vec<Item> {
     let introduction = Item::new(Kind::Introduction, "text", "", title, html! { p { (deck) } });
     let mut builder =
-        Builder { items: vec![introduction], current_section: 0, remaining_sections: page.sections.iter() };
+        Builder { page, items: vec![introduction], current_section: 0, remaining_sections: page.sections.iter() };
     for block in &page.body {
         builder.add_block(block);
     }
@@ -85,6 +85,7 @@ pub(crate) fn page_items(title: &str, deck: &str, page: &Page) -> Vec<Item> {
 }
 
 struct Builder<'a> {
+    page: &'a Page,
     items: Vec<Item>,
     /// The index of the item that text is appended to.
     current_section: usize,
@@ -100,20 +101,25 @@ impl Builder<'_> {
                 if let Some(challenge) = &lab.challenge {
                     self.add_challenge(&lab.id, &lab.number, &challenge.goal);
                 }
-                self.items.push(Item::new(Kind::Figure, &lab.id, &lab.number, &lab.title, paragraph(&lab.caption)));
+                self.add_figure(&lab.id, &lab.number, &lab.title, &lab.caption);
             }
             Block::History(block) => {
                 let exercise = &block.exercise;
                 if let Some(challenge) = &exercise.challenge {
                     self.add_challenge(&exercise.id, &exercise.number, &challenge.goal);
                 }
-                let caption = paragraph(&exercise.caption);
-                self.items.push(Item::new(Kind::Figure, &exercise.id, &exercise.number, &exercise.title, caption));
+                self.add_figure(&exercise.id, &exercise.number, &exercise.title, &exercise.caption);
             }
-            // The choices are omitted, because most of them are false.
-            Block::Prediction(prediction) => self.append_text(html! { p { (lesson_html(&prediction.question)) } }),
-            Block::Worksheet(_) | Block::Notes(_) => {}
+            Block::Prediction(_) | Block::Worksheet(_) | Block::Notes(_) => {}
         }
+    }
+
+    /// A question goes with its figure, because in its section an excerpt would run on into the answer.
+    /// The choices are omitted, because most of them are false.
+    fn add_figure(&mut self, id: &str, number: &str, title: &str, caption: &str) {
+        let questions = self.page.predictions().filter(|prediction| prediction.figure_id == id);
+        let content = html! { (paragraph(caption)) @for it in questions { p { (lesson_html(&it.question)) } } };
+        self.items.push(Item::new(Kind::Figure, id, number, title, content));
     }
 
     fn append_text(&mut self, text: Markup) {

@@ -138,6 +138,17 @@ describe('a visitor', () => {
     assert.match(await page.locator('[data-begin]').innerText(), /^Continue “20\sminutes”\sOne payment/);
   });
 
+  test('continues where a route’s summary leads, even after looking further down', async (t) => {
+    const page = await open(t, 'agreement/electing-a-leader/?route=20-minutes#route:20-minutes', phone);
+    await bookmarked(page, 'finishedRoutes');
+    await scrollTo(page.locator('#incident'), 100);
+    await bookmarked(page, 'incident');
+    await page.getByRole('link', { name: 'Begin with lesson 1' }).tap();
+    await page.waitForURL(/the-computer/);
+    await page.goto(site.at(pages.home));
+    assert.match(await page.locator('[data-begin]').innerText(), /^Continue with lesson 1\s/);
+  });
+
   test('begins anew if the bookmark’s lesson is gone', async (t) => {
     const page = await open(t, pages.home);
     const bookmarks = { version: 1, last: 'gone"]', lessons: { 'gone"]': { section: 'a', title: '<b>', route: '' } } };

@@ -93,6 +93,7 @@ describe('a question', () => {
       assert.deepEqual([await state(), await controls.count()], [OPEN, 0]);
       assert.deepEqual(await findings(page, '.is-opening'), []);
       await restoreSticky(page);
+      await page.clock.install();
       await readOn();
       assert.deepEqual(await state(), ['skipped', false]);
       await scrollTo(form, 70);
@@ -106,12 +107,12 @@ describe('a question', () => {
       assert.deepEqual(await guesses(), {});
       assert.equal(await plate.root.getByRole('alert').textContent(), '', 'a screen reader is not interrupted');
 
-      await page.clock.install();
       await scrollBy(page, -10_000);
       await scrollTo(page.locator('.veil-over').first(), 100);
       await page.clock.runFor(3_000);
       await scrollTo(form, 70);
       assert.deepEqual(await state(), ['skipped', false], 'an answer that has been read stays');
+      assert.equal(await form.getByRole('status').textContent(), 'You read on, and saw that the answer is b.');
       await page.reload();
       assert.deepEqual([(await (await asOpened(page, 'twice')).state()).us, await state()], [OPENS_US, OPEN]);
 
@@ -174,20 +175,29 @@ describe('a question', () => {
         }),
       );
       const us = await page.locator('[data-plate="twice"]:visible [data-clock]').getAttribute('data-us');
+      const isExplained = await page.getByText('So was it a mistake').isVisible();
       await page.emulateMedia({ media: 'screen' });
       await page.evaluate(() => dispatchEvent(new Event('afterprint')));
       const marked = looks.flatMap(({ isMarked }, index) => (isMarked ? ['abcd'[index]] : []));
-      return { marked, styles: new Set(looks.map(({ style }) => style)).size, us: Number(us) };
+      return { marked, styles: new Set(looks.map(({ style }) => style)).size, us: Number(us), isExplained };
     };
-    assert.deepEqual(await printed(), { marked: ['b'], styles: 1, us: OPENS_US });
+    assert.deepEqual(await printed(), { marked: ['b'], styles: 1, us: OPENS_US, isExplained: true });
     await choice('c').click();
     await plate.goTo(400);
     await until('the verdict', state, ([now]) => now === 'kept');
     await plate.now().click();
-    assert.deepEqual(await printed(), { marked: ['b'], styles: 1, us: 400_000 });
+    assert.deepEqual(await printed(), { marked: ['b'], styles: 1, us: 400_000, isExplained: true });
     await page.getByLabel('Answers and hints').uncheck();
-    assert.deepEqual(await printed(), { marked: [], styles: 1, us: OPENS_US });
+    assert.deepEqual(await printed(), { marked: [], styles: 1, us: OPENS_US, isExplained: false });
     assert.equal((await plate.state()).us, 400_000, 'the screen is as it was');
+  });
+
+  test('is at the same place after printing', async (t) => {
+    const { page } = await open(t, phone);
+    await scrollTo(page.locator('.paper'), 100);
+    const { y } = await page.locator('.paper').boundingBox();
+    await page.pdf({ pageRanges: '1' });
+    assert.ok(Math.abs((await page.locator('.paper').boundingBox()).y - y) < 2);
   });
 
   test('stays open while a choice is in sight, and Page Down stops at its answer', async (t) => {

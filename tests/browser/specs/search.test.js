@@ -88,6 +88,8 @@ describe('the search', () => {
       assert.deepEqual((await found(british)).sort(), (await found(american)).sort(), british);
     }
     await found('"150 ms"');
+    assert.match((await found('"how many of the five orders"')).join(), /^[^,]*slow-dead-or-lost\/#[^,]*$/);
+    assert.doesNotMatch(await results(page).innerText(), /three orders/, 'a question is not quoted with its answer');
     await context.close();
   });
 
