@@ -5,18 +5,29 @@ import css from '@eslint/css';
 import js from '@eslint/js';
 import compat from 'eslint-plugin-compat';
 import globals from 'globals';
+import older from './lib/css-rules.js';
 
 /** What a page does as well without: it is set a little less finely, scrolls a little less smoothly, or prints less. */
 const decoration = [
   'accent-color', 'break-after', 'break-before', 'content-visibility', 'field-sizing', 'forced-color-adjust', 'hanging-punctuation',
   'orphans', 'outline', 'overflow-anchor', 'overscroll-behavior', 'overscroll-behavior-x', 'paint-order', 'print-color-adjust',
-  'scrollbar-color', 'scrollbar-width', 'text-size-adjust', 'text-wrap', 'user-select', 'widows',
+  'scroll-initial-target', 'scrollbar-color', 'scrollbar-width', 'text-size-adjust', 'text-wrap', 'user-select', 'widows',
 ];
+
+/** Selectors that some of those browsers don't know. */
+const newerSelectors = ['details-content', 'has', 'popover-open'];
+
+/** The units and functions that all of them know. */
+const knownValues = `
+  ch deg dvh dvw em ex fr mm ms pt px rem s svh svw turn vh vmax vmin vw
+  attr() calc() clamp() counter() cubic-bezier() env() fit-content() format() hsl() inset() linear-gradient() local() max() min()
+  minmax() path() polygon() radial-gradient() repeat() repeating-linear-gradient() rgb() rgba() rotate() scale() scaleX() scaleY()
+  steps() translate() translateX() translateY() url() var()`.trim().split(/\s+/);
 
 export default [
   {
-    files: ['style/**/*.css'],
-    plugins: { css },
+    files: ['{style,src,public}/**/*.css'],
+    plugins: { css, older },
     language: 'css/css',
     rules: {
       'css/use-baseline': ['error', {
@@ -25,9 +36,10 @@ export default [
         allowFunctions: ['fit-content'],
         // The anchor's stand within @supports.
         allowProperties: [...decoration, 'anchor-name', 'position-anchor', 'position-try-fallbacks'],
-        // A rule that names one of these is skipped by browsers that don't know it, unless the name stands in :is().
-        allowSelectors: ['details-content', 'fullscreen', 'has', 'marker', 'popover-open'],
+        allowSelectors: ['fullscreen', 'marker', ...newerSelectors],
       }],
+      'older/newer-selectors': ['error', newerSelectors],
+      'older/known-values': ['error', knownValues],
     },
   },
   {
