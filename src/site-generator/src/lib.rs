@@ -32,6 +32,7 @@ pub use postprocess::compression::remove_compressed_copies;
 pub use publish::{Destination, Published};
 pub use search::SearchWriter;
 pub use urls::SiteUrl;
+pub use util::files::write_atomically;
 pub use writer::{AssetSource, BuildInputs, Config, Mode, SiteWriter, WrittenPages, read_cache};
 
 #[cfg(test)]

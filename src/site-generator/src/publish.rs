@@ -10,6 +10,8 @@ use crate::util::files;
 
 /// Lists the files that the last build wrote, one per line.
 const MANIFEST: &str = ".cutset-files";
+/// Holds a build's changed files until all of them are written.
+const STAGING_FOLDER: &str = ".cutset-new";
 
 /// A folder counts as empty if it has only these and hidden files, which hosts and file managers put there.
 const IGNORED_FILES: [&str; 5] = ["CNAME", paths::HEADERS, "_redirects", "Thumbs.db", "desktop.ini"];
@@ -46,7 +48,7 @@ impl Destination {
         Ok(Self { folder: folder.to_owned(), old_paths })
     }
 
-    /// Replaces the last build's files with those in `site`.
+    /// Replaces the last build's files with those in `site`. If the disk is too full for them, nothing changes.
     pub fn publish(self, site: &Path) -> Result<Published, Error> {
         let mut new_paths: BTreeSet<String> = files::relative_paths(site)?.into_iter().collect();
         // The user's own settings for their host take precedence.
@@ -56,16 +58,36 @@ impl Destination {
             return Err(Error::ForeignFile(self.folder.join(path)));
         }
 
-        // If copying is interrupted, the next build has to recognise both the old and the new files.
-        self.write_manifest(new_paths.union(&self.old_paths))?;
-        for path in self.old_paths.difference(&new_paths) {
+        let staging = self.folder.join(STAGING_FOLDER);
+        // A build that was killed leaves this folder behind.
+        let _ = fs::remove_dir_all(&staging);
+        let result = self.replace_files(site, &new_paths, &staging);
+        let _ = fs::remove_dir_all(&staging);
+        result.map(|()| Published { file_count: new_paths.len(), has_own_headers })
+    }
+
+    fn replace_files(&self, site: &Path, new_paths: &BTreeSet<String>, staging: &Path) -> Result<(), Error> {
+        fs::create_dir_all(staging).map_err(|source| Error::io(&self.folder, source))?;
+        let mut changed = Vec::new();
+        for (index, path) in new_paths.iter().enumerate() {
+            let (content, target) = (files::read_bytes(&site.join(path))?, self.folder.join(path));
+            if !files::has_content(&target, &content) {
+                let staged = staging.join(index.to_string());
+                files::stage(&staged, &target, &content).map_err(|source| Error::io(&target, source))?;
+                changed.push((staged, target));
+            }
+        }
+        let (interim_manifest, final_manifest) = (staging.join("interim"), staging.join("final"));
+        self.stage_manifest(&interim_manifest, new_paths.union(&self.old_paths))?;
+        self.stage_manifest(&final_manifest, new_paths.iter())?;
+
+        // If this is interrupted, the next build has to recognise both the old and the new files.
+        move_file(&interim_manifest, &self.folder.join(MANIFEST))?;
+        for path in self.old_paths.difference(new_paths) {
             self.remove_with_empty_parents(path);
         }
-        for path in &new_paths {
-            self.write_in_place(path, &files::read_bytes(&site.join(path))?)?;
-        }
-        self.write_manifest(new_paths.iter())?;
-        Ok(Published { file_count: new_paths.len(), has_own_headers })
+        changed.iter().try_for_each(|(staged, target)| move_file(staged, target))?;
+        move_file(&final_manifest, &self.folder.join(MANIFEST))
     }
 
     fn is_foreign(&self, path: &str) -> bool {
@@ -87,20 +109,18 @@ impl Destination {
         relative.map(|ancestor| self.folder.join(ancestor))
     }
 
-    fn write_manifest<'a>(&self, paths: impl Iterator<Item = &'a String>) -> Result<(), Error> {
+    /// Waits for the disk, because this is the only file that the next build can't repair after a power cut.
+    fn stage_manifest<'a>(&self, staged: &Path, paths: impl Iterator<Item = &'a String>) -> Result<(), Error> {
         let manifest: String = paths.map(|path| format!("{path}\n")).collect();
-        self.write_in_place(MANIFEST, manifest.as_bytes())
+        let target = self.folder.join(MANIFEST);
+        let result = files::stage(staged, &target, manifest.as_bytes()).and_then(|file| file.sync_all());
+        result.map_err(|source| Error::io(&target, source))
     }
+}
 
-    /// Unlike [`files::write`], this leaves compressed copies alone, because they may be the user's.
-    fn write_in_place(&self, path: &str, content: &[u8]) -> Result<(), Error> {
-        let path = self.folder.join(path);
-        if files::has_content(&path, content) {
-            return Ok(());
-        }
-        files::create_parent(&path)?;
-        fs::write(&path, content).map_err(|source| Error::io(&path, source))
-    }
+fn move_file(from: &Path, to: &Path) -> Result<(), Error> {
+    files::create_parent(to)?;
+    fs::rename(from, to).map_err(|source| Error::io(to, source))
 }
 
 /// Rejects absolute paths and `..`, so that an edited manifest can't make us delete files elsewhere.
@@ -143,6 +163,50 @@ mod tests {
         for _ in 0..2 {
             assert!(build(site, &["index.html", ".nojekyll", "_headers"]).unwrap().has_own_headers);
             assert!(own_files.iter().all(|file| files::has_content(file, b"mine")));
+        }
+    }
+
+    /// The test runs itself again with a limit on the size of files. A write beyond it kills the process, or fails.
+    #[test]
+    #[cfg(unix)]
+    fn a_build_that_is_cut_short_changes_nothing_and_does_not_block_the_next() {
+        const FOLDER_VARIABLE: &str = "CUTSET_TEST_FOLDER";
+        let publish = |folder: &Path| Destination::open(&folder.join("site"))?.publish(&folder.join("built"));
+        if let Some(folder) = std::env::var_os(FOLDER_VARIABLE) {
+            publish(Path::new(&folder)).unwrap();
+            return;
+        }
+        let long_list: Vec<_> = (0..40).map(|index| (format!("a/{index:060}"), 1)).collect();
+        let large_file = vec![("index.html".to_owned(), 1), ("large".to_owned(), 5_000)];
+        for (new_files, old_files) in [&long_list, &large_file].into_iter().flat_map(|new| [(new, 0), (new, 2)]) {
+            for on_signal in ["", "trap '' XFSZ;"] {
+                let folder = tempfile::tempdir().unwrap();
+                let (site, built) = (folder.path().join("site"), folder.path().join("built"));
+                let old_files = &["index.html", "old.css"][..old_files];
+                if !old_files.is_empty() {
+                    build(&site, old_files).unwrap();
+                }
+                new_files.iter().for_each(|(name, size)| files::write(&built.join(name), &vec![0; *size]).unwrap());
+
+                let output = std::process::Command::new("sh")
+                    .args([
+                        "-c",
+                        &format!("{on_signal} ulimit -c 0; ulimit -f 1; exec \"$0\" a_build_that_is_cut_short"),
+                    ])
+                    .arg(std::env::current_exe().unwrap())
+                    .env(FOLDER_VARIABLE, folder.path())
+                    .output()
+                    .unwrap();
+                assert!(!output.status.success());
+                let mut visible_files = files::relative_paths(&site).unwrap();
+                visible_files.retain(|path| !path.starts_with('.'));
+                assert_eq!(visible_files, old_files);
+                assert!(old_files.iter().all(|name| files::has_content(&site.join(name), name.as_bytes())));
+
+                publish(folder.path()).unwrap();
+                let expected = [vec![MANIFEST.to_owned()], files::relative_paths(&built).unwrap()].concat();
+                assert_eq!(files::relative_paths(&site).unwrap(), expected);
+            }
         }
     }
 

@@ -6,6 +6,7 @@ mod arguments;
 mod attack;
 mod check;
 mod claims;
+mod files;
 mod hunt;
 mod licences;
 #[cfg(feature = "finish")]

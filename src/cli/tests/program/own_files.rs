@@ -33,6 +33,56 @@ impl Folder {
         let text = String::from_utf8_lossy(&output.stdout) + String::from_utf8_lossy(&output.stderr);
         assert!(output.status.code() == Some(code) && text.contains(expected), "{}: {text}", output.status);
     }
+
+    /// Runs `cutset` twice with room for so many blocks of 512 bytes in each file. A write beyond that first kills it,
+    /// and then fails as on a full disk.
+    fn run_cut_short(&self, blocks: usize, arguments: &[&str]) {
+        for on_signal in ["", "trap '' XFSZ;"] {
+            let script = format!("{on_signal} ulimit -c 0; ulimit -f {blocks}; exec \"$0\" \"$@\"");
+            let mut shell = Command::new("sh");
+            shell.args(["-c", &script, env!("CARGO_BIN_EXE_cutset")]).args(arguments);
+            assert!(!shell.current_dir(&self.0).output().expect("sh starts").status.success());
+        }
+    }
+}
+
+#[test]
+fn new_starts_over_after_it_was_cut_short() {
+    let whole = Folder::with(&[]);
+    whole.run(&["new"], 0, "Started");
+    // The limits cut the lesson, and then the longer manifest.
+    for blocks in [1, whole.read("lessons/our-database.md").len().div_ceil(512)] {
+        let folder = Folder::with(&[]);
+        folder.run_cut_short(blocks, &["new"]);
+        folder.run(&["new"], 0, "Started");
+        for file in ["course.toml", "lessons/our-database.md"] {
+            assert_eq!(folder.read(file), whole.read(file));
+        }
+    }
+}
+
+#[test]
+fn a_copy_that_is_cut_short_keeps_the_manifest_and_leaves_no_half_lesson() {
+    let folder = Folder::with(&[]);
+    let manifest = format!("title = 'T'\nlessons = [\n  \"partition\",\n]\n{}", "# A comment.\n".repeat(20_000));
+    folder.write("course.toml", &manifest);
+    folder.run_cut_short(1, &["copy", "quorums"]);
+    assert!(!folder.0.path().join("lessons/quorums.md").exists());
+    folder.run_cut_short(200, &["copy", "quorums"]);
+    assert!(folder.0.path().join("lessons/quorums.md").exists());
+    assert!(folder.read("course.toml") == manifest);
+}
+
+#[test]
+fn a_report_replaces_a_file_whole_or_not_at_all_and_can_go_to_a_device() {
+    let folder = Folder::with(&["report.html"]);
+    folder.write("history.jsonl", include_str!("../../../page/dropped/example.jsonl"));
+    std::os::unix::fs::symlink("report.html", folder.0.path().join("link.html")).unwrap();
+    folder.run_cut_short(1, &["check", "history.jsonl", "--html", "link.html"]);
+    assert_eq!(folder.read("report.html"), TEXT);
+    folder.run(&["check", "history.jsonl", "--html", "link.html"], 1, "");
+    assert!(folder.read("report.html").contains("</html>"));
+    folder.run(&["check", "history.jsonl", "--html", "/dev/fd/1"], 1, "</html>");
 }
 
 #[test]

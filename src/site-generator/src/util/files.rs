@@ -1,8 +1,8 @@
 //! File operations whose errors name the path. Writes are atomic, and skipped if they would change nothing.
 
-use std::fs;
+use std::fs::{self, File};
 use std::hash::Hasher as _;
-use std::io::ErrorKind;
+use std::io::{self, ErrorKind, Write as _};
 use std::path::{Path, PathBuf};
 
 use crate::error::Error;
@@ -53,12 +53,27 @@ pub(crate) fn has_content(path: &Path, content: &[u8]) -> bool {
     fs::read(path).is_ok_and(|existing| existing == content)
 }
 
-/// Writes a temporary file and renames it, so that a server never sends half a file.
-pub(crate) fn write_atomically(path: &Path, content: &[u8]) -> Result<(), Error> {
+/// Writes a temporary file and renames it, so that nobody ever sees half a file. The next write removes what a kill left.
+pub fn write_atomically(path: &Path, content: &[u8]) -> Result<(), Error> {
     let name = path.file_name().unwrap_or_default().to_string_lossy();
     let temporary = path.with_file_name(format!(".{name}.new"));
-    fs::write(&temporary, content).map_err(|source| Error::io(path, source))?;
-    fs::rename(&temporary, path).map_err(|source| Error::io(path, source))
+    let _ = fs::remove_file(&temporary);
+    let result = stage(&temporary, path, content).and_then(|_| fs::rename(&temporary, path));
+    result.map_err(|source| {
+        let _ = fs::remove_file(&temporary);
+        Error::io(path, source)
+    })
+}
+
+/// Writes the file that is going to replace `path`, with the same permissions.
+pub(crate) fn stage(temporary: &Path, path: &Path, content: &[u8]) -> io::Result<File> {
+    let mut file = File::create_new(temporary)?;
+    if let Ok(existing) = fs::metadata(path) {
+        // Some file systems have no permissions.
+        let _ = file.set_permissions(existing.permissions());
+    }
+    file.write_all(content)?;
+    Ok(file)
 }
 
 pub(crate) fn create_parent(path: &Path) -> Result<(), Error> {

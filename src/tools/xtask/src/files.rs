@@ -26,7 +26,9 @@ pub(crate) fn overlay(from: &Path, to: &Path) -> Result<()> {
     let snapshot = Snapshot::of_dir(from);
     let mut files: Vec<_> = snapshot.files().collect();
     // Copy assets first, then the pages that link to them, and last the service worker, which lists the pages.
-    files.sort_by_key(|file| (file.ends_with("sw.js"), file.to_string_lossy().contains(".html")));
+    // The home page follows the other pages, because `cutset` takes it to mean that the site is built.
+    let is_home = |file: &Path| file == Path::new("index.html");
+    files.sort_by_key(|file| (file.ends_with("sw.js"), is_home(file), file.to_string_lossy().contains(".html")));
     for file in files {
         let source = from.join(file);
         let content = fs::read(&source).map_err(Error::io(&source))?;
@@ -61,6 +63,17 @@ pub(crate) fn create_empty_dir(dir: &Path) -> Result<()> {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn a_first_copy_that_fails_has_no_home_page() {
+        let temp_dir = tempfile::tempdir().unwrap();
+        // A file is in the way of the folder `z`.
+        for file in ["built/index.html", "built/z/index.html", "served/z"] {
+            write_if_changed(&temp_dir.path().join(file), b"").unwrap();
+        }
+        assert!(mirror(&temp_dir.path().join("built"), &temp_dir.path().join("served")).is_err());
+        assert!(!temp_dir.path().join("served/index.html").exists());
+    }
 
     #[test]
     fn an_overlay_keeps_old_files_and_a_mirror_removes_them() {

@@ -5,6 +5,7 @@ use check::history::{Level, Recorder, Report, Verdict};
 use super::options::{Consistency, Options};
 use super::{exit_code, html};
 use crate::commands::arguments::default_job_count;
+use crate::commands::files;
 use crate::error::CliError;
 
 /// Returns the report to print and the exit code, and writes the `--html` page.
@@ -29,8 +30,7 @@ pub(super) fn check(
         .map_err(|error| CliError(format!("{name}: {error}")))?;
 
     if let Some(path) = &options.html {
-        std::fs::write(path, html::render_page(name, &history, &report, settings))
-            .map_err(|error| CliError(format!("can't write {}: {error}", path.display())))?;
+        files::save(path, &html::render_page(name, &history, &report, settings))?;
     }
 
     notes.extend(history_notes);

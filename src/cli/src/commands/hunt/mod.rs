@@ -18,6 +18,7 @@ use model::words::current_invariant_name;
 use registry::Scenario;
 
 use super::arguments::{load_lab, load_lab_with_lesson_text};
+use crate::commands::files;
 use crate::error::CliError;
 use crate::output;
 
@@ -80,8 +81,7 @@ fn try_seeds(lab: &Lab, settings: &check::hunt::HuntOptions, options: &Options) 
 /// Saves the shrunk run, describes it, and returns the error that the command ends with.
 fn save_and_fail(run_name: &str, failure: &FailingRun, elapsed: Duration, options: &Options) -> Result<(), CliError> {
     let path = options.out.clone().unwrap_or_else(|| PathBuf::from(format!("hunt-{}.toml", failure.seed)));
-    std::fs::write(&path, report::to_lab_file(failure))
-        .map_err(|error| CliError(format!("can't write {}: {error}", path.display())))?;
+    files::save(&path, &report::to_lab_file(failure))?;
     report::print_failure(run_name, failure);
     output::println(format_args!("Written to {}", path.display()));
     report::print_totals("Tried", &failure.stats, elapsed);

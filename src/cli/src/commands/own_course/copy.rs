@@ -6,7 +6,7 @@ use std::path::{Path, PathBuf};
 use course::problem::suggest;
 use course::{Stock, manifest_edit, text_file};
 
-use super::files::create_new;
+use crate::commands::files::{create_new, save};
 use crate::error::CliError;
 use crate::{output, stock};
 
@@ -69,5 +69,5 @@ fn copy(stock: &Stock, id: &str, dir: &Path) -> Result<(), CliError> {
 /// Adds the lesson to the manifest, and returns whether that worked. It reads the file as it is, to keep its line endings.
 fn try_to_list(manifest_path: &Path, id: &str) -> bool {
     let edited = fs::read_to_string(manifest_path).ok().and_then(|text| manifest_edit::append_lesson(&text, id));
-    edited.is_some_and(|text| fs::write(manifest_path, text).is_ok())
+    edited.is_some_and(|text| save(manifest_path, &text).is_ok())
 }

@@ -2,7 +2,6 @@
 
 pub(crate) mod build;
 pub(crate) mod copy;
-mod files;
 pub(crate) mod new;
 pub(crate) mod preview;
 mod workspace;

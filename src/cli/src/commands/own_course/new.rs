@@ -6,12 +6,13 @@ use std::path::{Path, PathBuf};
 use course::manifest_edit::{LESSONS_MAX, quote};
 use course::markdown_files;
 
-use super::files::create_new;
+use crate::commands::files::create_new;
 use crate::error::CliError;
 use crate::output::shell_argument;
 use crate::{output, stock};
 
 const LESSON_FILE: &str = "lessons/our-database.md";
+const LESSON: &str = include_str!("template/our-database.md");
 /// The stems of files that describe a repository rather than teach anything.
 const BOILERPLATE: [&str; 6] = ["CHANGELOG", "CODE_OF_CONDUCT", "CONTRIBUTING", "LICENCE", "LICENSE", "SECURITY"];
 
@@ -31,17 +32,34 @@ pub(crate) fn run(Options { path }: &Options) -> Result<(), CliError> {
         return start_from_one_file(path);
     }
     let files = markdown_files::find(path);
+    // An interrupted run may have left just the lesson.
+    if files == [LESSON_FILE] && fs::read(path.join(LESSON_FILE)).is_ok_and(|lesson| lesson == LESSON.as_bytes()) {
+        return finish_template(path);
+    }
     if files.is_empty() { start_from_template(path) } else { start_from_files(path, files) }
 }
 
 fn start_from_template(dir: &Path) -> Result<(), CliError> {
-    let name = shell_argument(dir);
-    // A fresh repository or a file manager leaves hidden files.
-    let is_visible = |entry: fs::DirEntry| !entry.file_name().as_encoded_bytes().starts_with(b".");
-    if dir.is_file() || fs::read_dir(dir).is_ok_and(|entries| entries.flatten().any(is_visible)) {
+    if dir.is_file() || has_content(dir) {
+        let name = shell_argument(dir);
         return Err(CliError(format!("{name} is not an empty folder, and has no Markdown to list; choose a new one")));
     }
-    create_new(&dir.join(LESSON_FILE), include_str!("template/our-database.md"))?;
+    create_new(&dir.join(LESSON_FILE), LESSON)?;
+    finish_template(dir)
+}
+
+/// Ignores the hidden files of a fresh repository or a file manager, and the empty folder of an interrupted run.
+fn has_content(dir: &Path) -> bool {
+    let is_content = |entry: fs::DirEntry| match entry.file_name().as_encoded_bytes() {
+        [b'.', ..] => false,
+        b"lessons" if entry.file_type().is_ok_and(|kind| kind.is_dir()) => has_content(&entry.path()),
+        _ => true,
+    };
+    fs::read_dir(dir).is_ok_and(|entries| entries.flatten().any(is_content))
+}
+
+fn finish_template(dir: &Path) -> Result<(), CliError> {
+    let name = shell_argument(dir);
     write_manifest(dir, &["our-database".to_owned()], &[])?;
     output::println(format_args!(
         "Started a course in {name}:\n  \
