@@ -4,6 +4,7 @@ import ts from 'typescript';
 import { scriptsToCheck } from '../lib/scripts.js';
 import { fromRoot } from '../lib/site.js';
 
+const SERVICE_WORKER = 'src/page/sw.js';
 const sources = scriptsToCheck('types').filter((path) => !path.startsWith('tests/'));
 
 /** Reports errors only in the given files, so they may import older scripts that have no types. */
@@ -18,8 +19,12 @@ function checkTypes(paths, extraOptions) {
 }
 
 test('source scripts for browsers have no type errors', () => {
-  const paths = sources.filter((path) => path.endsWith('.js'));
+  const paths = sources.filter((path) => path.endsWith('.js') && path !== SERVICE_WORKER);
   checkTypes(paths, {});
+});
+
+test('the service worker has no type errors', () => {
+  checkTypes([SERVICE_WORKER], { lib: ['lib.es2023.d.ts', 'lib.webworker.d.ts'] });
 });
 
 test('source scripts for Node have no type errors', () => {

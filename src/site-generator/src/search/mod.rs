@@ -17,6 +17,7 @@ use crate::util::files;
 /// A draft's search has a fixed folder, so that pages can be written before the index.
 const DRAFT_FOLDER: &str = "search";
 const ENTRY_MODULE: &str = "search.js";
+const FORWARDING_MODULE: &str = "current-search.js";
 
 /// Created by [`SiteWriter::search_writer`](crate::SiteWriter::search_writer).
 pub struct SearchWriter {
@@ -27,14 +28,18 @@ pub struct SearchWriter {
 }
 
 impl SearchWriter {
-    /// Writes the search to a hashed folder, so that a page never loads another version's index. Returns the path of
-    /// the entry module.
+    /// Writes the search to a hashed folder, so that two versions of the index never mix. Returns the path of a module
+    /// that forwards to it. That path is fixed, or else a change to any lesson would change every page.
     pub(crate) fn write_hashed(&self, course: &Course) -> Result<String, Error> {
         let mut search_files = self.index_files(course)?;
         search_files.extend(self.dialog_files()?);
         let contents: Vec<_> = search_files.iter().map(|(name, content)| (name.as_str(), content)).collect();
         let folder = hashed_folder::write(&self.out, "search", &contents)?;
-        Ok(format!("{folder}/{ENTRY_MODULE}"))
+        files::write(
+            &self.out.join(FORWARDING_MODULE),
+            format!("export * from './{folder}/{ENTRY_MODULE}';\n").as_bytes(),
+        )?;
+        Ok(FORWARDING_MODULE.to_owned())
     }
 
     /// Indexes the course for a draft.

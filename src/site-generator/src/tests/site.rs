@@ -194,3 +194,24 @@ fn a_heading_whose_id_looks_like_an_icon_does_not_break_the_whole_course_page() 
     let pages = pages::render_all(&course, &assets(), &url, &RenderCache::default()).unwrap();
     Verifier::default().verify(asset_folder().path(), &url, &pages).unwrap();
 }
+
+#[test]
+#[cfg(feature = "finish")]
+fn an_edit_changes_the_search_index_but_not_its_url_in_the_pages() {
+    let folder = tempfile::tempdir().unwrap();
+    let style_folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../style");
+    let writer = crate::SearchWriter { pagefind_program: None, style_folder, out: folder.path().to_owned() };
+    let [before, after] = ["Leaders", "Followers"].map(|title| {
+        let mut course = course();
+        course.parts[0]
+            .entries
+            .iter_mut()
+            .flat_map(|entry| &mut entry.lesson)
+            .for_each(|lesson| lesson.meta.title = title.into());
+        let url = writer.write_hashed(&course).unwrap();
+        let module = std::fs::read_to_string(folder.path().join(&url)).unwrap();
+        assert!(folder.path().join(module.split('\'').nth(1).unwrap()).is_file(), "{module}");
+        (url, module)
+    });
+    assert!(before.0 == after.0 && before.1 != after.1, "{before:?} {after:?}");
+}

@@ -46,6 +46,7 @@ const RELEASE_TIER_SPECS: &[&str] = &[
     "lab-mounts",
     "looks",
     "offline",
+    "offline-updates",
     "own-raft",
     "playground",
     "projector",
