@@ -87,17 +87,28 @@ pub(crate) fn tokenize(markdown: Snippet<'_>) -> Vec<Token<'_>> {
 }
 
 pub(super) fn tokenize_with(markdown: Snippet<'_>, extensions: Options) -> Vec<Token<'_>> {
+    to_tokens(markdown, parse(markdown.text, extensions))
+}
+
+pub(super) fn parse(text: &str, extensions: Options) -> impl Iterator<Item = (Event<'_>, Range<usize>)> {
     let options = extensions
         | Options::ENABLE_TABLES
         | Options::ENABLE_FOOTNOTES
         | Options::ENABLE_SMART_PUNCTUATION
         | Options::ENABLE_HEADING_ATTRIBUTES
         | Options::ENABLE_GFM;
+    Parser::new_ext(text, options).into_offset_iter()
+}
+
+pub(super) fn to_tokens<'a>(
+    markdown: Snippet<'a>,
+    events: impl Iterator<Item = (Event<'a>, Range<usize>)>,
+) -> Vec<Token<'a>> {
     let line_ends: Vec<usize> = markdown.text.match_indices('\n').map(|(offset, _)| offset).collect();
 
     let mut tokens = Vec::new();
     let mut follows_emphasis = false;
-    for (mut event, range) in Parser::new_ext(markdown.text, options).into_offset_iter() {
+    for (mut event, range) in events {
         // The quote in `*A*'s` is an apostrophe, even if smart punctuation pairs it with a later one.
         if follows_emphasis && event == Event::Text("‘".into()) {
             event = Event::Text("’".into());

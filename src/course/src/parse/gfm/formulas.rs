@@ -2,7 +2,8 @@
 
 use pulldown_cmark::{Event, Options};
 
-use crate::parse::markdown::{Token, tokenize_with};
+use super::formula_escapes::unescape;
+use crate::parse::markdown::{Token, parse, to_tokens};
 use crate::snippet::Snippet;
 
 /// Bounds the time that one page takes.
@@ -13,7 +14,9 @@ pub(crate) fn tokenize(source: Snippet<'_>, extensions: Options) -> Option<Vec<T
     if !source.text.contains('$') {
         return None;
     }
-    let mut tokens = tokenize_with(source, extensions | Options::ENABLE_MATH);
+    let options = extensions | Options::ENABLE_MATH;
+    let text = unescape_delimiters(source.text, options);
+    let mut tokens = to_tokens(source, parse(&text, options).map(|(event, range)| (event.into_static(), range)));
     let mut count = 0;
     for token in &mut tokens {
         let is_display = matches!(token.event, Event::DisplayMath(_));
@@ -25,10 +28,9 @@ pub(crate) fn tokenize(source: Snippet<'_>, extensions: Options) -> Option<Vec<T
             token.event = Event::Text(token.source().into());
             continue;
         }
-        // GitHub also takes backticks inside the dollar signs.
-        if let Some(inner) = tex.strip_prefix('`').and_then(|rest| rest.strip_suffix('`')) {
-            *tex = inner.to_owned().into();
-        }
+        // GitHub also takes backticks inside the dollar signs, and then leaves the TeX alone.
+        let in_backticks = tex.strip_prefix('`').and_then(|rest| rest.strip_suffix('`'));
+        *tex = in_backticks.map_or_else(|| unescape(tex), str::to_owned).into();
         count += 1;
         if count == FORMULAS_MAX + 1 {
             let help = format!("a page can have {FORMULAS_MAX}, so split it");
@@ -39,6 +41,27 @@ pub(crate) fn tokenize(source: Snippet<'_>, extensions: Options) -> Option<Vec<T
         }
     }
     (count > 0).then_some(tokens)
+}
+
+/// Rewrites GitHub's `\left\\{` and `\\$5` within formulas, and keeps all offsets. The parser would see a brace that is
+/// never closed, or the formula's end.
+fn unescape_delimiters(text: &str, options: Options) -> String {
+    let mut rewritten = text.replace(r"\left\\{", r"\left \{").replace(r"\right\\}", r"\right \}");
+    for (start, sign) in text.match_indices(r"\\$") {
+        let end = start + sign.len();
+        if text[end..].starts_with(|c: char| c.is_ascii_digit()) {
+            rewritten.replace_range(start..end, r"\$ ");
+        }
+    }
+    let mut result = text.to_owned();
+    if rewritten != text {
+        for (event, range) in parse(&rewritten, options) {
+            if matches!(event, Event::InlineMath(_) | Event::DisplayMath(_)) {
+                result.replace_range(range.clone(), &rewritten[range]);
+            }
+        }
+    }
+    result
 }
 
 /// Recognises the text between the dollar signs of `$5 a month (US$)`: a number, and then words without any TeX.

@@ -3,6 +3,7 @@
 pub(super) mod anchors;
 pub(super) mod callouts;
 pub(super) mod containers;
+mod formula_escapes;
 pub(super) mod formulas;
 pub(super) mod headings;
 pub(super) mod raw_html;

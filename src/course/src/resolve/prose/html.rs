@@ -52,6 +52,15 @@ impl<'a> HtmlBuilder<'a> {
         self.events.push(Event::Text(text[start..].into()));
     }
 
+    /// Removes these characters from the end of the text that was added last, and returns them.
+    pub(super) fn take_trailing(&mut self, characters: &[char]) -> String {
+        let Some(Event::Text(text)) = self.events.last_mut() else { return String::new() };
+        let mut kept = text.to_string();
+        let taken = kept.split_off(text.trim_end_matches(characters).len());
+        *text = kept.into();
+        taken
+    }
+
     pub(super) fn finish(self) -> String {
         let mut html = String::new();
         pulldown_cmark::html::push_html(&mut html, self.events.into_iter());

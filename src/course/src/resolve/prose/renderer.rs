@@ -99,8 +99,8 @@ impl<'a> Renderer<'_, 'a> {
                 cursor.consumed_bytes = 0;
             }
             Event::Code(code) => output.push_trusted(render_inline_code(code)),
-            Event::InlineMath(tex) => output.push_trusted(render_formula(tex, MathDisplay::Inline, token)),
-            Event::DisplayMath(tex) => output.push_trusted(render_formula(tex, MathDisplay::Block, token)),
+            Event::InlineMath(tex) => cursor.push_formula(tex, MathDisplay::Inline, token),
+            Event::DisplayMath(tex) => cursor.push_formula(tex, MathDisplay::Block, token),
             Event::TaskListMarker(is_done) => {
                 let (class, label) = if *is_done { ("task is-done", "Done") } else { ("task", "To do") };
                 output.push_trusted(format!(r#"<span class="{class}" role="img" aria-label="{label}"></span>"#));
@@ -187,7 +187,9 @@ impl<'a> Renderer<'_, 'a> {
         let code_html = render_code_block(language, code);
         let drawn = match language.to_lowercase().as_str() {
             "mermaid" => diagrams::render(code, &code_html, location, self.linker),
-            "math" => formulas::render(code, MathDisplay::Block, location).map(|html| format!("<p>{html}</p>\n")),
+            // The code starts on the line after the fence.
+            "math" => formulas::render(&format!("\n{code}"), MathDisplay::Block, location)
+                .map(|formula| format!("<p>{}</p>\n", formula.into_html("", ""))),
             _ => None,
         };
         drawn.unwrap_or(code_html)
@@ -353,6 +355,22 @@ impl<'t> Cursor<'t> {
         self.consumed_bytes = punctuation.len();
         if punctuation.is_empty() { term } else { format!(r#"<span class="unbroken">{term}{punctuation}</span>"#) }
     }
+
+    /// Adds a formula together with the punctuation around it, which a browser may otherwise put on another line.
+    fn push_formula(&mut self, tex: &str, display: MathDisplay, token: &Token<'_>) {
+        let Some(formula) = formulas::render(tex, display, token.location) else {
+            return self.output.push_trusted(render_inline_code(token.source()));
+        };
+        let (mut before, mut after) = (String::new(), "");
+        if display == MathDisplay::Inline {
+            before = self.output.take_trailing(&['(', '[', '“', '‘']);
+            if let Some(Event::Text(text)) = self.rest.first().map(|next| &next.event) {
+                after = text.split(|c| !".,:;!?)]”’…%-".contains(c)).next().unwrap_or_default();
+                self.consumed_bytes = after.len();
+            }
+        }
+        self.output.push_trusted(formula.into_html(&before, after));
+    }
 }
 
 /// Returns whether the emphasis that has just been opened holds only a capital letter, or the `c` of a client.
@@ -367,10 +385,6 @@ fn render_inline_code(code: &str) -> String {
     const UNBROKEN_LENGTH_MAX: usize = 24;
     let class = if code.chars().count() > UNBROKEN_LENGTH_MAX { " class=\"is-long\"" } else { "" };
     format!("<code{class}>{}</code>", escape_braces(&escape_text(code)))
-}
-
-fn render_formula(tex: &str, display: MathDisplay, token: &Token<'_>) -> String {
-    formulas::render(tex, display, token.location).unwrap_or_else(|| render_inline_code(token.source()))
 }
 
 fn render_code_block(language: &str, code: &str) -> String {

@@ -73,9 +73,10 @@ fn plain_blocks(html: &str) -> Vec<String> {
                     _ if !is_shown || DROPPED_TAGS.contains(&&*name) || DROPPED_CLASSES.contains(&class) => {
                         (String::new(), None)
                     }
-                    // Without its tags, x² would read as x2.
+                    // Without its tags, x² would read as x2. The first piece of a formula has all of its TeX.
                     "math" => (
-                        html! { code { (html_tokens::attribute(&tag, "alttext").unwrap_or_default()) } }.into_string(),
+                        html! { @if let Some(tex) = html_tokens::attribute(&tag, "alttext") { code { (tex) } } }
+                            .into_string(),
                         None,
                     ),
                     _ if class == "nd" => ("<span class=\"nd\">".to_owned(), Some("</span>".to_owned())),
@@ -111,7 +112,7 @@ mod tests {
 
     #[test]
     fn a_formula_comes_as_its_tex() {
-        let html = "<p>Is <math alttext=\"x^2\"><msup><mi>x</mi><mn>2</mn></msup></math> even?</p>";
+        let html = "<p>Is <math alttext=\"x^2\"><msup><mi>x</mi><mn>2</mn></msup></math><wbr><math></math> even?</p>";
         assert_eq!(question_setting(html), "<p>Is <code>x^2</code> even?</p>");
     }
 
