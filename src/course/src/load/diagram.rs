@@ -12,8 +12,24 @@ const SOURCE_BYTES_MAX: usize = 20_000;
 /// Text in the dark theme is light, and would be lost on a colour that was chosen for a white page.
 const OWN_COLOURS: [&str; 7] = ["fill:", "color:", "background", "rgb", "hsl", "theme", " box "];
 
-/// Returns the SVG for a Mermaid diagram, or the reason why there is none.
-pub type DiagramRenderer = fn(&str, Theme) -> Result<String, String>;
+/// Draws a Mermaid diagram, or returns the reason why it can't.
+pub type DiagramRenderer = fn(&str, Theme) -> Result<Drawing, String>;
+
+#[derive(Debug)]
+pub struct Drawing {
+    pub svg: String,
+    pub lost_labels: Vec<LostLabel>,
+    /// Where a reader starts, in percent of the width.
+    pub start_percent: u8,
+}
+
+/// A label that the picture doesn't show as it was written.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct LostLabel {
+    /// The line within the diagram, counting from 0.
+    pub line: usize,
+    pub text: String,
+}
 
 /// The background that a diagram is drawn for.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -27,17 +43,21 @@ pub(crate) struct Diagram {
     pub(crate) light: Arc<PublishedFile>,
     /// `None` if the diagram chooses colours of its own.
     pub(crate) dark: Option<Arc<PublishedFile>>,
+    pub(crate) lost_labels: Vec<LostLabel>,
+    pub(crate) start_percent: u8,
 }
 
 pub(super) fn draw(source: &str, renderer: DiagramRenderer) -> Result<Diagram, String> {
     if source.len() > SOURCE_BYTES_MAX {
         return Err(format!("it is longer than {SOURCE_BYTES_MAX} bytes"));
     }
-    let draw = |theme| {
-        let svg = deep_stack::run(|| renderer(source, theme))?;
+    let draw = |theme| deep_stack::run(|| renderer(source, theme));
+    let prepare = |svg: String| {
         picture::prepare("diagram", svg.into_bytes()).map(Arc::new).map_err(|_| "the result isn't valid SVG".to_owned())
     };
     let words = source.split_whitespace().collect::<Vec<_>>().join(" ");
     let has_own_colours = OWN_COLOURS.iter().any(|word| words.contains(word));
-    Ok(Diagram { light: draw(Theme::Light)?, dark: (!has_own_colours).then(|| draw(Theme::Dark)).transpose()? })
+    let Drawing { svg, lost_labels, start_percent } = draw(Theme::Light)?;
+    let dark = (!has_own_colours).then(|| prepare(draw(Theme::Dark)?.svg)).transpose()?;
+    Ok(Diagram { light: prepare(svg)?, dark, lost_labels, start_percent })
 }

@@ -35,8 +35,12 @@ impl Bundle {
 pub(crate) const ALL: [Bundle; 9] =
     [ROOM, PROJECTOR, PLAYGROUND, FILE_DROP, EMBED, WORKSHEET, ATTACK, OWN_COURSE, PICTURES];
 
-/// Styles a course's pictures and its logo.
-pub(crate) const PICTURES: Bundle = Bundle { name: "pictures", scripts: &[], styles: &[("pictures.css", "page")] };
+/// Styles a course's pictures and its logo, and scrolls wide diagrams.
+pub(crate) const PICTURES: Bundle = Bundle {
+    name: "pictures",
+    scripts: &[("diagrams.js", include_str!("../../../page/own-course/diagrams.js"))],
+    styles: &[("pictures.css", "page")],
+};
 
 /// Connects the presenter, the projector and the participants of a room.
 pub(crate) const ROOM: Bundle = Bundle {

@@ -79,6 +79,9 @@ pub(crate) fn render(context: &Context, page: &PageMeta, body: &Markup) -> Strin
                 }
                 link rel="stylesheet" href=(links.to(&assets.print_css)) media="print";
                 (branding::stylesheets(context))
+                @if context.course.files.has_pictures() {
+                    script type="module" src=(context.bundle_url(&bundles::PICTURES, "diagrams.js")) {}
+                }
                 meta name="description" content=(page.description);
                 meta name="theme-color" media="(prefers-color-scheme: light)" content="#F6F4EF";
                 meta name="theme-color" media="(prefers-color-scheme: dark)" content="#0E141B";

@@ -2,6 +2,8 @@
 
 use merman::svg::TextStyle;
 
+use super::escapes::from_stand_in;
+
 /// The first three have the same widths, and Roboto's are close.
 pub(super) const FAMILY: &str = "Arial, Helvetica, Liberation Sans, Roboto, sans-serif";
 
@@ -16,7 +18,9 @@ const BOLD_FACTOR: f64 = 1.1;
 
 /// Returns a line's width in pixels. merman's own estimate is too small, so labels would overflow their boxes.
 pub(super) fn width(line: &str, style: &TextStyle) -> f64 {
+    let is_monospace = style.font_family.as_deref().is_some_and(|family| family.contains("monospace"));
     let percent = |c: char| match c {
+        ' '..='~' if is_monospace => 60,
         ' '..='~' => ASCII_WIDTHS[c as usize - ' ' as usize],
         // Other alphabets.
         ..'\u{2100}' => 62,
@@ -25,6 +29,6 @@ pub(super) fn width(line: &str, style: &TextStyle) -> f64 {
         _ => 100,
     };
     let is_bold = matches!(style.font_weight.as_deref(), Some("bold" | "bolder" | "600" | "700" | "800" | "900"));
-    let ems = line.chars().map(|c| f64::from(percent(c))).sum::<f64>() / 100.0;
+    let ems = line.chars().map(from_stand_in).map(|c| f64::from(percent(c))).sum::<f64>() / 100.0;
     ems * style.font_size * if is_bold { BOLD_FACTOR } else { 1.0 }
 }

@@ -47,7 +47,7 @@ pub struct SiteWriter {
 /// Returns the cache to read a course with. It draws Mermaid diagrams, unless this is a draft of the program.
 pub fn read_cache() -> ReadCache {
     #[cfg(feature = "finish")]
-    return ReadCache::with_diagram_renderer(crate::mermaid::to_svg);
+    return ReadCache::with_diagram_renderer(crate::mermaid::draw);
     #[cfg(not(feature = "finish"))]
     ReadCache::default()
 }

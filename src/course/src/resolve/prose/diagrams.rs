@@ -31,7 +31,15 @@ const KINDS: [(&str, &str); 10] = [
 /// Returns a figure that has `code_html` folded below it, for people who can't see it. Warns if it can't be drawn.
 pub(super) fn render(source: &str, code_html: &str, location: Location<'_>, linker: &mut Linker<'_>) -> Option<String> {
     let warn = |help: &str| location.advise("this `mermaid` block is shown as code, not drawn", help);
-    let Diagram { light, dark } = draw(source, linker).inspect_err(|help| warn(help)).ok()?;
+    let Diagram { light, dark, lost_labels, start_percent } =
+        draw(source, linker).inspect_err(|help| warn(help)).ok()?;
+    for label in lost_labels {
+        location.with_line(location.line + 1 + label.line).advise(
+            format!("the diagram doesn't show the label `{}` as it is written", label.text),
+            "write a sign as its code, such as `#35;` for `#`, and leave out icons and HTML; \
+             if the label is missing altogether, put it on another shape or arrow",
+        );
+    }
 
     let alt = escape_attribute(&describe(source));
     let mut render_picture = |file: Arc<PublishedFile>, class: &str| {
@@ -47,7 +55,8 @@ pub(super) fn render(source: &str, code_html: &str, location: Location<'_>, link
     }
     // An SVG's own tab is white, so the link leads to the light picture.
     Some(format!(
-        "<figure class=\"diagram\"><a class=\"full-size\" href=\"{url}\" aria-label=\"{alt} (full size)\">{pictures}</a>\
+        "<figure class=\"diagram\"><a class=\"full-size\" href=\"{url}\" aria-label=\"{alt} (full size)\" \
+         data-start=\"{start_percent}\">{pictures}</a>\
          <details data-pagefind-ignore><summary>Diagram as text</summary>{code_html}</details></figure>\n"
     ))
 }

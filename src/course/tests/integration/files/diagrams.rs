@@ -1,6 +1,6 @@
 //! Mermaid blocks, with a stand-in for the renderer. `site-generator` tests the real one.
 
-use course::{ReadCache, Theme};
+use course::{Drawing, LostLabel, ReadCache, Theme};
 
 use super::fixture::{Fixture, Rendered, svg};
 
@@ -9,7 +9,13 @@ fn render(source: &str) -> Rendered {
     fixture.cache = ReadCache::with_diagram_renderer(|source, theme: Theme| match source.trim() {
         "invalid" => Err("no such diagram".to_owned()),
         "panic" => panic!("a bug in the renderer"),
-        _ => Ok(svg(&format!("viewBox='0 0 850 100' class='{theme:?}'"))),
+        _ => Ok(Drawing {
+            svg: svg(&format!("viewBox='0 0 850 100' class='{theme:?}'")),
+            lost_labels: Vec::from_iter(
+                source.contains("lost").then(|| LostLabel { line: 1, text: "lost".to_owned() }),
+            ),
+            start_percent: 40,
+        }),
     });
     fixture.render(&format!("```mermaid\n{source}\n```"))
 }
@@ -21,11 +27,19 @@ fn a_diagram_has_a_picture_for_each_theme_a_description_and_its_text() {
     for expected in [
         r#"in-light-only" src="FILES/diagram.svg" alt="Flowchart: A &quot;cut&quot;" width="850""#,
         "in-dark-only",
+        r#"data-start="40""#,
         "A --&gt; B\n</code></pre>\n</details></figure>",
     ] {
         assert!(html.contains(expected), "{html}");
     }
     assert!(course.files.linked.iter().all(|file| !String::from_utf8_lossy(&file.content).contains("<script")));
+}
+
+#[test]
+fn a_lost_label_gets_a_warning_on_its_line() {
+    let Rendered { html, warnings, .. } = render("graph TD\nA[lost]");
+    assert!(warnings.starts_with("part/here.md:7: the diagram doesn't show the label `lost`"), "{warnings}");
+    assert!(html.contains("<img"), "{html}");
 }
 
 #[test]

@@ -17,7 +17,7 @@ pub(super) fn test_package(project: &Project) -> Result<String> {
     }
     run_tests(
         project,
-        &["hosts", "servers", "load", "own-course", "own-site", "pictures", "publishing"],
+        &["hosts", "servers", "load", "own-course", "own-site", "pictures", "formulas-and-diagrams", "publishing"],
         Duration::from_mins(15),
     )
 }
