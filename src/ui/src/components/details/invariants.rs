@@ -43,7 +43,7 @@ fn scroll_to_causes() {
         let selection = lab.with(|state| state.focus.selection.get());
         if previous.is_some_and(|previous| previous != selection) {
             let figure = lab.handle().figure.clone();
-            request_animation_frame(move || sight::show_in_sheet(&figure, ".breach:has(.why) .breach-do"));
+            request_animation_frame(move || sight::show_in_sheet(&figure, ".is-explained > .breach-do"));
         }
         selection
     });
@@ -79,12 +79,13 @@ fn invariant_status_view(state: &LabState, invariant: &InvariantView, is_unteste
 fn violation_details_view(state: &LabState, invariant: &InvariantView) -> Option<AnyView> {
     let violation = invariant.violation.as_ref()?;
     let (at, event) = (violation.at, violation.event);
+    let is_explained = state.focus.selection.get() == Selection::Event(event);
     let view = view! {
-        <div class="breach">
+        <div class="breach" class:is-explained=is_explained>
             <p><b>{format!("“{}”", state.promise_name(invariant.name))}</b>{format!(" broke at {}: ", state.format_time(at))}{narration_view(state, &violation.description)}"."</p>
             <p class="breach-rule">{format!("The promise: {}.", invariant.description)}</p>
             <p class="breach-do"><SeekButton at class="btn" label="Show me that moment"/><EventButton event class="btn" label=render_plain_label("Why?")/></p>
-            {(state.focus.selection.get() == Selection::Event(event)).then(|| cause_chain_view(state))}
+            {is_explained.then(|| cause_chain_view(state))}
         </div>
     };
     Some(view.into_any())
