@@ -4,7 +4,8 @@ use serde::Serialize;
 
 use super::error::RoomError;
 use super::limits;
-use super::messages::{PassedChallenge, SeatId, SharedRun};
+use super::messages::{PassedChallenge, SharedRun};
+use super::seat_id::SeatId;
 
 #[derive(Debug, Default)]
 pub(super) struct ChallengeResults {

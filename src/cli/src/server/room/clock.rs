@@ -1,6 +1,8 @@
-//! The room's clock. Throughout the room, a point in time is the `Duration` since the server started.
+//! The room's clock. Throughout the room, a point in time is the `Duration` since 1970.
+//!
+//! It reads the system's clock only when the server starts, so it never goes back, and carries on after a restart.
 
-use std::time::Duration;
+use std::time::{Duration, SystemTime};
 
 use tokio::time::Instant;
 
@@ -8,6 +10,7 @@ use tokio::time::Instant;
 pub(super) enum Clock {
     Real {
         started: Instant,
+        start_time: Duration,
     },
     /// Advances only when a test sends it a new time.
     #[cfg(test)]
@@ -16,12 +19,12 @@ pub(super) enum Clock {
 
 impl Clock {
     pub(super) fn start() -> Self {
-        Self::Real { started: Instant::now() }
+        Self::Real { started: Instant::now(), start_time: SystemTime::UNIX_EPOCH.elapsed().unwrap_or_default() }
     }
 
     pub(super) fn now(&self) -> Duration {
         match self {
-            Self::Real { started } => started.elapsed(),
+            Self::Real { started, start_time } => *start_time + started.elapsed(),
             #[cfg(test)]
             Self::Manual(time) => *time.borrow(),
         }
@@ -29,7 +32,9 @@ impl Clock {
 
     pub(super) async fn sleep_until(&self, deadline: Duration) {
         match self {
-            Self::Real { started } => tokio::time::sleep_until(*started + deadline).await,
+            Self::Real { started, start_time } => {
+                tokio::time::sleep_until(*started + deadline.saturating_sub(*start_time)).await;
+            }
             #[cfg(test)]
             Self::Manual(time) => {
                 // This fails only when the test has ended.

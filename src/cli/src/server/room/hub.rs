@@ -6,6 +6,7 @@ use std::sync::{Mutex, PoisonError};
 use std::time::Duration;
 
 use serde::Serialize;
+use serde_json::json;
 use tokio::sync::watch;
 
 use super::clock::Clock;
@@ -40,7 +41,7 @@ struct State {
     /// The room that was closed last, so that a phone that slept through the end still learns of it.
     closed_room_id: Option<String>,
     /// The room that was open when the shutdown began.
-    stopped_room_id: Option<String>,
+    stopped_session: Option<Session>,
     is_shutting_down: bool,
 }
 
@@ -80,8 +81,9 @@ impl Hub {
                 state.session = Some(Session::new(room_id));
             }
             let session = state.session.as_mut().ok_or(RoomError::RoomClosed)?;
+            let version_before = session.presenter_version();
             session.update(update, now);
-            Ok(to_json(&session.presenter_view()))
+            Ok(to_json(&session.presenter_view(version_before)))
         })
     }
 
@@ -95,7 +97,7 @@ impl Hub {
 
     pub(super) fn shut_down(&self) {
         self.with_state(|state, _| {
-            state.stopped_room_id = state.session.take().map(|session| session.room_id().to_owned());
+            state.stopped_session = state.session.take();
             state.is_shutting_down = true;
         });
     }
@@ -143,19 +145,27 @@ impl Hub {
     /// Returns the presenter's view once it differs from the one that the page has seen. Only a turn skips the batching.
     pub(super) async fn poll_presenter_view(&self, seen: Option<LastSeen<'_>>) -> String {
         let earliest_reply = self.clock.now() + limits::PRESENTER_POLL_DELAY;
+        let seen_version =
+            |session: &Session| seen.filter(|seen| seen.room_id == session.room_id()).map(|seen| seen.version);
         let next_step = |session: &mut Session, now, must_reply: bool| {
             session.refresh_attendance(now);
-            match seen.filter(|seen| seen.room_id == session.room_id()) {
-                Some(seen) if now < earliest_reply && !session.has_turn_since(seen.version) => {
+            match seen_version(session) {
+                Some(seen) if now < earliest_reply && !session.has_turn_since(seen) => {
                     PollStep::WaitUntil(earliest_reply)
                 }
-                Some(seen) if seen.version == session.presenter_version() && !must_reply => {
+                Some(seen) if seen == session.presenter_version() && !must_reply => {
                     session.next_attendance_change(now).map_or(PollStep::Wait, PollStep::WaitUntil)
                 }
-                _ => PollStep::Reply(to_json(&session.presenter_view())),
+                seen => PollStep::Reply(to_json(&session.presenter_view(seen.unwrap_or(0)))),
             }
         };
-        self.long_poll(&self.presenter_changes, seen, next_step).await
+        let reply = self.long_poll(&self.presenter_changes, seen, next_step).await;
+        // The votes that arrived last would otherwise end with the server.
+        let last_votes = self.with_state(|state, _| {
+            let session = state.stopped_session.as_ref()?;
+            session.votes_after(seen_version(session)?)
+        });
+        last_votes.map_or(reply, |votes| json!({ "stopped": true, "votes": votes }).to_string())
     }
 
     /// Calls `next_step(session, now, must_reply)` at once and after each change, until it replies.
@@ -222,7 +232,7 @@ impl State {
     fn step_while_closed(&self, seen_room_id: Option<&str>, was_open: bool, must_reply: bool) -> PollStep {
         let reply = if seen_room_id.is_none() {
             REPLY_NO_ROOM
-        } else if seen_room_id == self.stopped_room_id.as_deref() {
+        } else if seen_room_id == self.stopped_session.as_ref().map(Session::room_id) {
             REPLY_STOPPED
         } else if was_open || seen_room_id == self.closed_room_id.as_deref() {
             REPLY_NO_ROOM

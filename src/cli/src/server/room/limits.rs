@@ -47,6 +47,10 @@ pub(super) const CROWDED_ADDRESSES: usize = 16;
 pub(super) const CHOICES_PER_QUESTION: RangeInclusive<u64> = 2..=26;
 /// Two people may share a screen.
 pub(super) const CHOICES_PER_ANSWER: usize = 2;
+/// The number of askings whose votes the room keeps. The presenter's pages keep all of them.
+pub(super) const POLLS: usize = 300;
+/// More than the seats, which can be replaced while a question is open, but few enough to fit in one PUT.
+pub(super) const BALLOTS_PER_POLL: usize = 2 * SEATS;
 pub(super) const CHALLENGES_PER_SEAT: usize = 64;
 pub(super) const LAB_ID_BYTES: usize = 128;
 /// The number of shared runs that the room keeps.

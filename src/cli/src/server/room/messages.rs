@@ -6,29 +6,9 @@ use serde::{Deserialize, Serialize};
 use serde_json::{Map, Value};
 
 use super::error::RoomError;
+use super::seat_id::SeatId;
+use super::votes::{Choices, Question, Votes};
 use super::{limits, text};
-
-/// A browser's id in the room: 16 hex digits, which it picks at random.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
-#[serde(into = "String")]
-pub(super) struct SeatId(u64);
-
-impl From<SeatId> for String {
-    fn from(seat: SeatId) -> Self {
-        format!("{:016x}", seat.0)
-    }
-}
-
-impl SeatId {
-    fn parse(text: &str) -> Result<Self, RoomError> {
-        // `from_str_radix` alone would accept a sign and other lengths.
-        let is_well_formed = text.len() == 16 && text.bytes().all(|byte| byte.is_ascii_hexdigit());
-        match u64::from_str_radix(text, 16) {
-            Ok(id) if is_well_formed => Ok(Self(id)),
-            _ => Err(RoomError::malformed("`seat` must be 16 hex digits")),
-        }
-    }
-}
 
 #[derive(Debug)]
 pub(super) enum Query<'a> {
@@ -104,6 +84,8 @@ pub(super) struct Update {
     pub(super) opens_room: bool,
     /// Raises or restores the per-address limits.
     pub(super) raises_limits: Option<bool>,
+    /// A copy of the votes, to merge with the room's.
+    pub(super) votes: Votes,
     pub(super) public_fields: Map<String, Value>,
     /// Fields that only the presenter's pages see.
     pub(super) private_fields: Map<String, Value>,
@@ -116,10 +98,11 @@ impl Update {
             match name.as_str() {
                 "open" => update.opens_room = parse_flag(&name, &value)?,
                 "all" => update.raises_limits = Some(parse_flag(&name, &value)?),
+                "votes" => update.votes = Votes::deserialize(value).map_err(RoomError::malformed)?,
                 "place" | "ask" | "said" | "run" | "joint" => {
                     update.public_fields.insert(name, value);
                 }
-                "cue" | "screen" | "desk" | "turns" => {
+                "cue" | "screen" | "desk" | "turns" | "wording" => {
                     update.private_fields.insert(name, value);
                 }
                 _ => return Err(RoomError::malformed(format_args!("the room has no field `{name:.32}`"))),
@@ -140,26 +123,6 @@ impl Update {
             labs::decode_run(code).map_err(RoomError::InvalidRun)?;
         }
         Ok(())
-    }
-}
-
-/// The members of the `ask` field that the server needs for counting answers.
-#[derive(Clone, Debug, PartialEq)]
-pub(super) struct Question {
-    pub(super) id: String,
-    /// Distinguishes repeats of a question. It can be any JavaScript number.
-    pub(super) round: f64,
-    pub(super) choice_count: usize,
-}
-
-impl Question {
-    pub(super) fn from_json(json: &Value) -> Option<Self> {
-        let choice_count = json["choices"].as_u64().filter(|count| limits::CHOICES_PER_QUESTION.contains(count))?;
-        Some(Self {
-            id: json["id"].as_str()?.to_owned(),
-            round: json["round"].as_f64()?,
-            choice_count: choice_count as usize,
-        })
     }
 }
 
@@ -190,38 +153,18 @@ impl Submission {
         if body.len() > limits::ANSWER_BYTES {
             return Err(RoomError::BodyTooLarge { bytes_max: limits::ANSWER_BYTES });
         }
-        Ok((seat, Self::Answer(Answer::from_json(object.into())?)))
+        Ok((seat, Self::Answer(Answer::deserialize(Value::from(object)).map_err(RoomError::malformed)?)))
     }
 }
 
-#[derive(Debug)]
+#[derive(Debug, Deserialize)]
+#[serde(deny_unknown_fields)]
 pub(super) struct Answer {
+    #[serde(rename = "ask")]
     pub(super) question_id: String,
-    pub(super) round: f64,
-    /// Sorted indices, with 0 for `a`. An empty list withdraws the answer.
-    pub(super) choices: Vec<u8>,
-}
-
-impl Answer {
-    fn from_json(json: Value) -> Result<Self, RoomError> {
-        #[derive(Deserialize)]
-        #[serde(deny_unknown_fields)]
-        struct Body {
-            #[serde(rename = "ask")]
-            question_id: String,
-            round: f64,
-            #[serde(rename = "answers")]
-            letters: String,
-        }
-
-        let Body { question_id, round, letters } = Body::deserialize(json).map_err(RoomError::malformed)?;
-        if letters.len() > limits::CHOICES_PER_ANSWER || !letters.bytes().all(|letter| letter.is_ascii_lowercase()) {
-            return Err(RoomError::malformed("`answers` must be at most two lower-case letters"));
-        }
-        let mut choices: Vec<u8> = letters.bytes().map(|letter| letter - b'a').collect();
-        choices.sort_unstable();
-        Ok(Self { question_id, round, choices })
-    }
+    pub(super) round: u64,
+    #[serde(rename = "answers")]
+    pub(super) choices: Choices,
 }
 
 /// What a participant wants to do to the joint run.

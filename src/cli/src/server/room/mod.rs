@@ -14,12 +14,14 @@ mod key;
 mod limits;
 mod messages;
 mod rate_limiter;
+mod seat_id;
 mod seats;
 mod session;
 #[cfg(test)]
 mod tests;
 mod text;
 mod turns;
+mod votes;
 
 use std::sync::Arc;
 

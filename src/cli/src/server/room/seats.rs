@@ -8,7 +8,7 @@ use std::net::IpAddr;
 use std::time::Duration;
 
 use super::limits;
-use super::messages::SeatId;
+use super::seat_id::SeatId;
 use crate::server::peer::Peer;
 
 #[derive(Debug, Default)]

@@ -2,7 +2,6 @@
 //!
 //! It does no I/O and reads no clock: callers pass in the time.
 
-use std::collections::BTreeMap;
 use std::net::IpAddr;
 use std::time::Duration;
 
@@ -12,10 +11,12 @@ use super::challenges::{ChallengeResults, ChallengeRow};
 use super::error::RoomError;
 use super::fields::Fields;
 use super::limits;
-use super::messages::{Answer, Question, SeatId, Submission, Update};
+use super::messages::{Answer, Submission, Update};
 use super::rate_limiter::RateLimiter;
+use super::seat_id::SeatId;
 use super::seats::{Attendance, Seating, Seats};
 use super::turns::{JointFields, SeatStatus, TurnQueue};
+use super::votes::{Choices, Question, Votes};
 use crate::server::peer::Peer;
 
 #[derive(Debug, Default)]
@@ -32,8 +33,7 @@ pub(super) struct Session {
     seats: Seats,
     /// The attendance as of `presenter_version`.
     attendance: Attendance,
-    /// Each seat's choices for the current question.
-    answers: BTreeMap<SeatId, Vec<u8>>,
+    votes: Votes,
     challenges: ChallengeResults,
     turn_queue: TurnQueue,
     /// The `presenter_version` that has the latest turn.
@@ -51,6 +51,9 @@ pub(super) struct ParticipantView<'a> {
     public_fields: &'a Fields,
     #[serde(rename = "unseated", skip_serializing_if = "std::ops::Not::not")]
     is_unseated: bool,
+    /// The seat's answer to the current question, if it is counted.
+    #[serde(rename = "voted", skip_serializing_if = "Option::is_none")]
+    counted_choices: Option<&'a Choices>,
     /// The seat's part in the joint run.
     #[serde(rename = "you", skip_serializing_if = "Option::is_none")]
     seat_status: Option<SeatStatus<'a>>,
@@ -75,6 +78,8 @@ pub(super) struct PresenterView<'a> {
     votes_per_choice: Vec<usize>,
     #[serde(rename = "answered")]
     answered_seat_count: usize,
+    #[serde(rename = "votes", skip_serializing_if = "Option::is_none")]
+    changed_votes: Option<Votes>,
     #[serde(rename = "done")]
     passed_challenges: Vec<ChallengeRow<'a>>,
     #[serde(rename = "crowded")]
@@ -93,15 +98,12 @@ impl Session {
     }
 
     pub(super) fn update(&mut self, update: Update, now: Duration) {
-        let previous_question = self.question();
-        // Each participant sees their own part of `turns`.
+        // Each participant sees their own vote, and their own part of `turns`.
+        let has_vote_change = self.votes.merge(update.votes, self.presenter_version + 1);
         let has_turn_change =
             update.private_fields.get("turns").is_some_and(|turns| turns != self.private_fields.get("turns"));
-        let has_public_change = self.public_fields.update(update.public_fields) || has_turn_change;
+        let has_public_change = self.public_fields.update(update.public_fields) || has_turn_change || has_vote_change;
         let has_private_change = self.private_fields.update(update.private_fields);
-        if self.question() != previous_question {
-            self.answers.clear();
-        }
         self.turn_queue.prune(joint_fields(&self.public_fields, &self.private_fields));
 
         let has_limit_change = update.raises_limits.is_some_and(|raises| raises != self.has_raised_limits);
@@ -124,7 +126,7 @@ impl Session {
     pub(super) fn check_in(&mut self, seat: SeatId, peer: Peer, is_following: Option<bool>, now: Duration) -> bool {
         let seating = self.seats.check_in(seat, peer, is_following, self.has_raised_limits, now);
         if let Seating::Seated { evicted: Some(evicted) } = seating {
-            self.answers.remove(&evicted);
+            self.withdraw_answer(evicted, now);
             self.challenges.remove_seat(evicted);
             self.turn_queue.remove_seat(evicted);
             self.presenter_version += 1;
@@ -154,7 +156,7 @@ impl Session {
         let joint = joint_fields(&self.public_fields, &self.private_fields);
         let is_for_joint_run = matches!(submission, Submission::Turn(_) | Submission::RaisedHand(_));
         let has_changed = match submission {
-            Submission::Answer(answer) => self.record_answer(seat, answer)?,
+            Submission::Answer(answer) => self.record_answer(seat, answer, now)?,
             Submission::PassedChallenge(passed) => self.challenges.record(seat, passed)?,
             Submission::Turn(turn) => self.turn_queue.add_turn(seat, turn, joint)?,
             Submission::RaisedHand(hand) => self.turn_queue.add_hand(seat, &hand, joint)?,
@@ -219,13 +221,22 @@ impl Session {
             version: self.participant_version,
             public_fields: &self.public_fields,
             is_unseated: !is_seated,
+            counted_choices: seat.zip(self.question()).and_then(|(seat, question)| self.votes.of_seat(seat, &question)),
             seat_status: seat.and_then(|seat| self.turn_queue.status_of(seat, joint)),
         }
     }
 
-    pub(super) fn presenter_view(&self) -> PresenterView<'_> {
+    /// Returns the polls that have changed since a version of the presenter's view.
+    pub(super) fn votes_after(&self, seen_version: u64) -> Option<Votes> {
+        // A page that wants a reply at once sends a version that doesn't exist yet, and gets all polls.
+        self.votes.changes_after(if seen_version > self.presenter_version { 0 } else { seen_version })
+    }
+
+    pub(super) fn presenter_view(&self, seen_version: u64) -> PresenterView<'_> {
         let attendance = &self.attendance;
-        let choice_count = self.question().map_or(0, |question| question.choice_count);
+        let (choice_count, answers) =
+            self.question().map(|question| (question.choice_count, self.votes.on(&question))).unwrap_or_default();
+        let count_votes = |choice| answers.iter().flat_map(|it| it.indices()).filter(|&vote| vote == choice).count();
         PresenterView {
             room_id: &self.room_id,
             version: self.presenter_version,
@@ -233,8 +244,9 @@ impl Session {
             private_fields: &self.private_fields,
             has_raised_limits: self.has_raised_limits,
             seat_counts: [attendance.following_count, attendance.independent_count, attendance.quiet_count],
-            votes_per_choice: (0..choice_count).map(|choice| self.count_votes(choice)).collect(),
-            answered_seat_count: self.answers.len(),
+            votes_per_choice: (0..choice_count).map(count_votes).collect(),
+            answered_seat_count: answers.len(),
+            changed_votes: self.votes_after(seen_version),
             passed_challenges: self.challenges.rows(),
             crowded_addresses: &attendance.crowded_addresses,
             turn_queue: &self.turn_queue,
@@ -245,27 +257,27 @@ impl Session {
         Question::from_json(self.public_fields.get("ask"))
     }
 
-    fn count_votes(&self, choice: usize) -> usize {
-        self.answers.values().flatten().filter(|&&vote| usize::from(vote) == choice).count()
+    /// Returns the current question, unless its answer has been revealed.
+    fn open_question(&self) -> Option<Question> {
+        self.question().filter(|question| self.public_fields.get("said")["id"] != question.id)
     }
 
     /// Returns whether the seat's answer changed.
-    fn record_answer(&mut self, seat: SeatId, answer: Answer) -> Result<bool, RoomError> {
-        let question = self.question().ok_or(RoomError::QuestionClosed)?;
-        let is_current = question.id == answer.question_id && question.round == answer.round;
-        let is_revealed = self.public_fields.get("said")["id"] == question.id;
-        if !is_current || is_revealed {
-            return Err(RoomError::QuestionClosed);
-        }
-        if answer.choices.iter().any(|&choice| usize::from(choice) >= question.choice_count) {
+    fn record_answer(&mut self, seat: SeatId, answer: Answer, now: Duration) -> Result<bool, RoomError> {
+        let is_answered = |question: &Question| question.id == answer.question_id && question.round == answer.round;
+        let question = self.open_question().filter(is_answered).ok_or(RoomError::QuestionClosed)?;
+        if answer.choices.indices().any(|choice| choice >= question.choice_count) {
             return Err(RoomError::malformed(format_args!("the question has only {} choices", question.choice_count)));
         }
+        let wording = self.private_fields.get("wording");
+        self.votes.cast(&question, wording, seat, answer.choices, now, self.presenter_version + 1)
+    }
 
-        let previous_choices = self.answers.remove(&seat).unwrap_or_default();
-        let has_changed = previous_choices != answer.choices;
-        if !answer.choices.is_empty() {
-            self.answers.insert(seat, answer.choices);
+    fn withdraw_answer(&mut self, seat: SeatId, now: Duration) {
+        if let Some(question) = self.open_question().filter(|question| self.votes.of_seat(seat, question).is_some()) {
+            let answer = Answer { question_id: question.id, round: question.round, choices: Choices::default() };
+            // It can't be refused, because the seat has a vote on an open question.
+            let _ = self.record_answer(seat, answer, now);
         }
-        Ok(has_changed)
     }
 }

@@ -7,7 +7,8 @@ use serde_json::Value;
 
 use super::error::RoomError;
 use super::limits;
-use super::messages::{RaisedHand, SeatId, Turn};
+use super::messages::{RaisedHand, Turn};
+use super::seat_id::SeatId;
 
 /// The fields `joint` and `turns`.
 #[derive(Clone, Copy)]
@@ -29,6 +30,12 @@ impl<'a> JointFields<'a> {
     /// Returns what the projector made of a seat's last turn.
     fn last_outcome(self, seat: SeatId) -> &'a Value {
         &self.turns["last"][String::from(seat)]
+    }
+
+    /// Returns the raised hands that the projector has seen, which a restarted server hasn't.
+    fn known_hands(self) -> Vec<SeatId> {
+        let hands = self.turns["hands"].as_array().filter(|_| !self.run.is_null()).into_iter().flatten();
+        hands.filter_map(|seat| SeatId::parse(seat.as_str()?).ok()).collect()
     }
 
     fn has_handled(self, seat: SeatId, turn: &Turn) -> bool {
@@ -98,7 +105,7 @@ impl TurnQueue {
         self.waiting.retain(|WaitingTurn { seat, turn }| joint.accepts(*seat, turn) && !joint.has_handled(*seat, turn));
         let joint_id = joint.run["id"].as_u64();
         if joint_id != self.joint_id {
-            *self = Self { joint_id, ..Self::default() };
+            *self = Self { joint_id, hands: joint.known_hands(), waiting: Vec::new() };
         }
     }
 

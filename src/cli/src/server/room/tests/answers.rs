@@ -28,7 +28,7 @@ async fn only_the_latest_answer_of_a_seat_counts() {
 }
 
 #[tokio::test]
-async fn a_new_question_or_round_clears_the_answers_and_rejects_late_ones() {
+async fn a_new_question_or_round_starts_without_answers_and_rejects_late_ones() {
     let cases = [
         (json!({ "id": "r", "round": 1, "choices": 2 }), json!([[0, 0], 0])),
         (json!({ "id": "q", "round": 2, "choices": 3 }), json!([[0, 0, 0], 0])),

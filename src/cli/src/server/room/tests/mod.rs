@@ -7,6 +7,7 @@ mod long_polling;
 mod presenter;
 mod seats;
 mod turns;
+mod votes;
 
 use std::net::IpAddr;
 use std::path::Path;

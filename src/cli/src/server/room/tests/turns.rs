@@ -86,6 +86,16 @@ async fn only_the_chosen_hand_can_act() {
 }
 
 #[tokio::test]
+async fn raised_hands_keep_their_numbers_on_a_restarted_server() {
+    let server = TestServer::open().await;
+    server.update(json!({ "joint": joint(1, "one", true), "turns": { "hands": [seat_id(5), seat_id(3)] } })).await;
+    for seat in [4, 3] {
+        server.post(phone(seat), json!({ "seat": seat_id(seat), "hand": 7 })).await;
+    }
+    assert_eq!(server.presenter_view().await["hands"], json!([5, 3, 4].map(seat_id)));
+}
+
+#[tokio::test]
 async fn only_offered_actions_and_valid_runs_are_relayed() {
     let server = with_joint_run("room").await;
     let wipe = labs::encode_action(&Action::Wipe(ProcessId(0).into()));
