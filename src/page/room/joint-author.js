@@ -36,8 +36,10 @@ const open = async ({ id, plate: plateId, goal }, show) => {
   if (lead.desk.handover?.id !== id) return;
   if (!isLive) return decide({ handover: undefined });
   const earlier = joint?.id === id ? joint : undefined;
-  if (earlier) await restart(plate, earlier.code);
-  else [joint, turns] = [undefined, undefined];
+  if (!earlier) [joint, turns] = [undefined, undefined];
+  // Before a game, this also closes the lab's details, and ends an attack or a comparison.
+  if (earlier || goal) await restart(plate, earlier?.code);
+  if (earlier) app.resume_joint_run(plate, earlier.since);
   led = { id, plate, app, since: earlier?.since ?? app.start_joint_run(plate, Boolean(goal)) };
   plate.querySelector('.plate-title')?.before(status);
   goalLine.textContent = goal ?? '';
@@ -69,13 +71,15 @@ const settleTurns = ({ app, plate }, { round, open }) => {
   return turns !== before;
 };
 
-/** @param {NonNullable<typeof led>} led @param {Handover} handover */
+/** @param {NonNullable<typeof led>} author @param {Handover} handover */
 const describe = ({ app, plate, since }, { holder, ...handover }) => {
-  const json = app.lead_joint_run(plate, since, lead.desk.faults ?? 0);
+  const json = app.lead_joint_run(plate, lead.desk.faults ?? 0);
   // A lab that has crashed describes nothing.
   if (!json) return decide({ handover: undefined });
-  /** @type {import('./state.js').RunState} */
+  /** @type {import('./state.js').RunState | undefined} */
   const run = JSON.parse(json, (_, value) => value ?? undefined);
+  // A link has started the lab anew. It gets the room's run back, as after a reload.
+  if (!run) return void (led = undefined);
   const isNewRound =
     isReverted || run.plays !== joint?.plays || handover.open !== joint.open || holder !== turns?.holder;
   const round = !joint || isNewRound ? after(joint?.round ?? 0) : joint.round;
@@ -83,7 +87,9 @@ const describe = ({ app, plate, since }, { holder, ...handover }) => {
   const state = JSON.stringify({ ...next, code: run.plays ? app.run_changes(plate) : run.code });
   if (state !== published || Date.now() - publishedAt >= BEAT_MS)
     [joint, published, publishedAt] = [next, state, Date.now()];
-  turns = { last: turns?.last ?? {}, holder };
+  // A restarted server gets the raised hands back, so that they keep their numbers.
+  const hands = lead.view?.joint?.id === handover.id ? lead.view.hands : turns?.hands;
+  turns = { last: turns?.last ?? {}, holder, hands };
   isReverted = false;
 };
 
@@ -121,7 +127,7 @@ export const leadJointRun = (show) => {
     return { joint: joint && { ...joint, plays: false }, turns };
 
   describe(led, handover);
-  if (joint && settleTurns(led, joint)) describe(led, handover);
+  if (led && joint && settleTurns(led, joint)) describe(led, handover);
   if (joint) put(status, statusText(joint));
   return { joint, turns };
 };
@@ -131,14 +137,3 @@ export const revertJointRun = (how) => {
   led?.app.revert_joint_run(led.plate, how);
   [isReverted, nextTurnAt] = [true, 0];
 };
-
-// On the projector, "Start again" means the run that the room was given.
-addEventListener(
-  'click',
-  (event) => {
-    if (!(event.target instanceof Element) || !led?.plate.contains(event.target.closest('[data-do="reset"]'))) return;
-    event.stopPropagation();
-    revertJointRun('restart');
-  },
-  { capture: true },
-);

@@ -62,12 +62,14 @@ const remote = () => withChunk('remote');
 /**
  * @typedef {object} JointCode `viz::live::joint` describes these.
  * @property {(plate: HTMLElement, isGame: boolean) => number} start_joint_run
- * @property {(plate: HTMLElement, since: number, faults: number) => string} lead_joint_run
+ * @property {(plate: HTMLElement, since: number) => void} resume_joint_run
+ * @property {(plate: HTMLElement, faults: number) => string} lead_joint_run
  * @property {(plate: HTMLElement, acts: string, isDue: boolean) => string | undefined} take_turn
  * @property {(plate: HTMLElement, how: string) => void} revert_joint_run
  * @property {(plate: HTMLElement, send: (act: string) => void) => void} join_joint_run
  * @property {(plate: HTMLElement, code: string, plays: boolean, slowdown: number) => boolean} follow_joint_run
  * @property {(plate: HTMLElement) => void} leave_joint_run
+ * @property {(plate: HTMLElement) => void} credit_to_participant
  */
 
 /** @returns {Promise<Glue & JointCode>} */
@@ -98,10 +100,12 @@ export const restart = async (plate, code) => {
 /** Has a live lab look at a moment of the lesson's own run. @param {HTMLElement} plate @param {string} us */
 export const revisit = (plate, us) => plate.dispatchEvent(new CustomEvent('revisit', { detail: Number(us) }));
 
-/** Opens a run in a live lab, rewound to the moment at which the lab opens for readers. @param {HTMLElement} plate @param {string} code */
+/** Opens a participant's run in a live lab, rewound to the moment at which the lab opens for readers. @param {HTMLElement} plate @param {string} code */
 export const openAtStart = async (plate, code) => {
   await restart(plate);
   await new Promise(drawn => { requestAnimationFrame(drawn); });
   const us = plate.querySelector('[data-clock]')?.getAttribute('data-us') ?? '0';
-  if (await restart(plate, code)) plate.dispatchEvent(new CustomEvent('seek', { detail: Number(us) }));
+  if (!await restart(plate, code)) return;
+  plate.dispatchEvent(new CustomEvent('seek', { detail: Number(us) }));
+  (await jointCode().catch(() => null))?.credit_to_participant(plate);
 };

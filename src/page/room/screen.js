@@ -186,6 +186,7 @@ const visit = id => {
 /** Has a lab fill the screen, while the room stays in its section. @param {HTMLElement} plate */
 const stay = plate => {
   tried = { id: section(), anchor: placeOf(section()).anchor, plate };
+  aside?.remove();   // it was about another run
   visit(plate.id);
 };
 

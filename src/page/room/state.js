@@ -14,7 +14,7 @@
 /** @typedef {{ id: number, page: string, plate: string, open: Access, holder?: string, goal?: string }} Handover The presenter's decision to give a lab to the room. */
 /** @typedef {{ code: string, plays: boolean, slowdown: number, faultsLeft?: number, canUndo: boolean, isOver: boolean }} RunState */
 /** @typedef {{ n: number, refusal?: string }} Outcome What the projector made of a turn. */
-/** @typedef {{ holder?: string, last: Record<string, Outcome> }} Turns By seat. */
+/** @typedef {{ holder?: string, hands?: string[], last: Record<string, Outcome> }} Turns By seat. */
 /** @typedef {{ n: number, round: number, acts: string }} Turn */
 /** @typedef {{ holds: boolean, hand: number | null, ahead: number | null, last: Outcome | null }} SeatStatus */
 
@@ -33,6 +33,7 @@
  * @property {Said} [said]
  * @property {Run} [run]
  * @property {Joint} [joint]
+ * @property {string} [voted] The letters of this seat's answer, sorted, if the room has counted it.
  * @property {SeatStatus} [you] This seat's part in the joint run.
  * @property {boolean} [unseated] This page has no seat, so nothing that it says counts.
  */
@@ -42,6 +43,7 @@
  * @property {[number, number, number]} here Following, on their own, quiet.
  * @property {number[]} [answers]
  * @property {number} [answered]
+ * @property {import('./votes.js').Votes} [votes] The polls that have changed since the view that the page had.
  * @property {Done[]} [done]
  * @property {string[]} [crowded]
  * @property {(Turn & { seat: string })[]} [waiting]
@@ -64,6 +66,8 @@
  * @property {number} n The higher one holds.
  * @property {Order & { id: number, to: string }} [cue] What the projector's window is to do, once.
  * @property {Ask} [ask]
+ * @property {import('./votes.js').Wording} [wording] The same question for the record, with its answer.
+ * @property {Words[]} [because] The answer's explanation.
  * @property {number[]} [before] The answers before the discussion.
  * @property {Said} [said]
  * @property {Run} [run]

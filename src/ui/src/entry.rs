@@ -243,10 +243,16 @@ pub fn start_joint_run(figure: &HtmlElement, is_game: bool) -> f64 {
     with_joint_chunk(figure, |chunk, state| (chunk.start)(state, is_game))
 }
 
+/// See [`JointChunk::resume`].
+#[wasm_bindgen]
+pub fn resume_joint_run(figure: &HtmlElement, since: f64) {
+    with_joint_chunk(figure, |chunk, state| (chunk.resume)(state, since));
+}
+
 /// See [`JointChunk::lead`].
 #[wasm_bindgen]
-pub fn lead_joint_run(figure: &HtmlElement, since: f64, faults_max: u32) -> String {
-    with_joint_chunk(figure, |chunk, state| (chunk.lead)(state, since, faults_max))
+pub fn lead_joint_run(figure: &HtmlElement, faults_max: u32) -> String {
+    with_joint_chunk(figure, |chunk, state| (chunk.lead)(state, faults_max))
 }
 
 /// See [`JointChunk::take_turn`].
@@ -277,6 +283,12 @@ pub fn follow_joint_run(figure: &HtmlElement, code: &str, is_playing: bool, slow
 #[wasm_bindgen]
 pub fn leave_joint_run(figure: &HtmlElement) {
     with_joint_chunk(figure, |chunk, state| (chunk.leave)(state));
+}
+
+/// See [`JointChunk::credit`].
+#[wasm_bindgen]
+pub fn credit_to_participant(figure: &HtmlElement) {
+    with_joint_chunk(figure, |chunk, state| (chunk.credit)(state));
 }
 
 /// Mounts the components of a repair's page.

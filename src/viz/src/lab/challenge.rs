@@ -59,7 +59,8 @@ impl LabState {
         let is_design = solution.iter().all(|act| act.at == start && written_key(&act.action).is_some());
         let is_tried =
             self.challenge.attempt.with_untracked(|trial| trial.is_checking_goals() && !trial.shows_solution);
-        let Some(key) = written_key(&action).filter(|_| is_design && is_tried && self.now() > start) else {
+        let is_late = self.now() > start && !self.is_in_joint_run();
+        let Some(key) = written_key(&action).filter(|_| is_design && is_tried && is_late) else {
             return self.apply_control(action);
         };
         let mut scenario = self.scenario.scenario();

@@ -20,6 +20,8 @@ use super::state::{JointRole, LabState};
 /// While nothing happens, the timeline's lanes may lag by `1 / LANES_LAG_DIVISOR` of the run: a few pixels.
 const LANES_LAG_DIVISOR: u64 = 128;
 
+const KEEPS_JOINT_RUN: &str = "The room has this run. To change it, first press Finish in the presenter’s window.";
+
 /// The reader's run and their progress in the challenge, while another run is shown.
 pub struct SetAsideRun {
     run: Run,
@@ -33,8 +35,9 @@ impl LabState {
         self.with_run(|run| run.cursor_time())
     }
 
-    /// Moves the cursor and redraws.
+    /// Moves the cursor and redraws. A joint run's author stops at the moment when the room was given the run.
     pub(crate) fn seek(&self, to: Time) {
+        let to = self.joint_author().map_or(to, |author| to.max(author.since));
         self.with_run(|run| run.seek(to));
         self.refresh();
     }
@@ -170,11 +173,7 @@ impl LabState {
     /// Pauses, and steps one event back.
     pub(crate) fn step_back(&self) {
         self.playback.playing.set(false);
-        self.with_run(|run| {
-            let previous = run.previous_event_time().unwrap_or(Time::ZERO);
-            run.seek(previous);
-        });
-        self.refresh();
+        self.seek(self.with_run(|run| run.previous_event_time()).unwrap_or(Time::ZERO));
     }
 
     /// Plays or pauses.
@@ -245,6 +244,7 @@ impl LabState {
     }
 
     pub(super) fn clear_scheduled_stop(&self) {
+        self.playback.experiment_end.take();
         if let Some((_, slowed)) = self.playback.play_until.take() {
             self.playback.slowdown.set(slowed);
         }
@@ -253,8 +253,10 @@ impl LabState {
     /// Applies a reader's action now, or proposes it to a joint run's author. Returns whether it was accepted.
     pub(crate) fn apply_action(&self, action: Action<Op>) -> bool {
         let role = self.joint_role.borrow().clone();
-        if let Some(JointRole::Participant(propose)) = role {
-            return propose(self, &action);
+        match role {
+            Some(JointRole::Participant(propose)) => return propose(self, &action),
+            Some(JointRole::Author(author)) if !(author.admit)(self, &action) => return false,
+            _ => {}
         }
         let spent = self
             .with_run(|run| self.challenge.attempt.with_untracked(|t| t.refusal_for(&action, self.challenge(), run)));
@@ -283,19 +285,33 @@ impl LabState {
         done
     }
 
-    /// Restarts the lab's original run at the poster's time.
+    /// Restarts the lab's original run at the poster's time, or else the run that a room was given.
     pub(crate) fn reset(&self) {
-        self.reset_and_seek(self.lab().poster);
+        match self.joint_author() {
+            Some(author) => (author.restart)(self),
+            None => self.reset_and_seek(self.lab().poster),
+        }
+    }
+
+    /// Whether the run can't be replaced because a room has it, in which case the lab says so.
+    pub fn refuses_other_run(&self) -> bool {
+        self.joint_author().inspect(|_| self.feedback.notice.set(KEEPS_JOINT_RUN.to_owned())).is_some()
     }
 
     /// Starts the lesson's run anew, so that the timeline shows nothing that comes after `at`.
     pub(crate) fn reset_and_seek(&self, at: Time) {
+        if self.refuses_other_run() {
+            return;
+        }
         self.challenge.attempt.set(ChallengeAttempt::new(self.challenge()));
         self.switch_to_run(Vec::new(), self.lab().start(), at, None);
     }
 
     /// Seeks in the lesson's original run, which the text describes. Saves the reader's run for comparison.
     pub(crate) fn seek_in_lesson_run(&self, at: Time) {
+        if self.refuses_other_run() {
+            return;
+        }
         if !self.is_lesson_run.get() {
             let readers = self.scenario.scenario();
             self.reset_and_seek(at);
@@ -309,7 +325,7 @@ impl LabState {
     /// Plays the challenge's solution, starting two real seconds before its first action, which could otherwise take
     /// minutes to reach at this speed.
     pub(crate) fn show_solution(&self) {
-        let Some(challenge) = self.challenge() else { return };
+        let Some(challenge) = self.challenge().filter(|_| !self.refuses_other_run()) else { return };
         let scenario = challenge.apply_solution(&self.lab().scenario);
         self.challenge.attempt.set(ChallengeAttempt::new(Some(challenge)).showing_solution());
         let lead = Span(2_000_000 / u64::from(self.playback.slowdown.get_untracked().max(1)));
@@ -328,6 +344,9 @@ impl LabState {
 
     /// Runs another scenario up to the current time. Saves the old scenario for comparison.
     pub fn replay_with(&self, scenario: &Scenario) {
+        if self.refuses_other_run() {
+            return;
+        }
         let (at, old) = (self.now(), self.scenario.scenario());
         // A slider goes through many values, and all of them are one change.
         let before_settings =

@@ -75,17 +75,21 @@ impl LabState {
     }
 }
 
-/// In a joint run everybody reads the same sentence, whoever has acted, so it says "we" instead of "you".
+/// In a joint run everybody reads the same sentence, whoever has acted, so it says "we" instead of "you". Of a
+/// participant's run on the projector it says "they".
 fn in_lesson_terms(state: &LabState, text: &str, names: &[String]) -> String {
-    const PRONOUNS: [(&str, &str); 4] = [("You", "We"), ("you", "we"), ("Your", "Our"), ("your", "our")];
     let text = with_client_names(text, names, &state.lesson_text.stake.people);
-    if !state.is_in_joint_run() {
+    let pronouns = if state.is_in_joint_run() {
+        [("You", "We"), ("you", "we"), ("Your", "Our"), ("your", "our")]
+    } else if state.shows_participants_run() {
+        [("You", "They"), ("you", "they"), ("Your", "Their"), ("your", "their")]
+    } else {
         return text;
-    }
+    };
     let is_gap = |letter: char| !letter.is_ascii_alphabetic();
     let pieces = text.split_inclusive(is_gap).flat_map(|piece| {
         let word = piece.trim_end_matches(is_gap);
-        [PRONOUNS.iter().find(|(second, _)| *second == word).map_or(word, |(_, first)| first), &piece[word.len()..]]
+        [pronouns.iter().find(|(second, _)| *second == word).map_or(word, |(_, other)| other), &piece[word.len()..]]
     });
     pieces.collect()
 }

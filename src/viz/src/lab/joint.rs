@@ -2,6 +2,7 @@
 //!
 //! The projector's lab is its only author. A participant's lab shows a copy, and proposes its actions instead of applying them.
 
+use core::cell::RefCell;
 use std::rc::Rc;
 
 use labs::turn;
@@ -12,7 +13,7 @@ use registry::Scenario;
 use sim::{Action, Initiator, Span, Target, Time};
 
 use super::attempt::{ChallengeAttempt, count_reader_faults};
-use super::state::{JointRole, LabState};
+use super::state::{JointAuthor, JointRole, LabState};
 
 // These three are in real time.
 /// How long a run lasts at least, once the room has it.
@@ -22,18 +23,47 @@ const REWIND: Span = Span::from_secs(10);
 /// How far a participant's lab may drift from the author's before it jumps.
 const DRIFT_MAX: Span = Span::from_millis(400);
 
+/// How long a cluster gets to recover from the lesson's last fault before a game, in simulated time.
+const RECOVERY: Span = Span::from_secs(1);
+
 const NOT_OFFERED: &str = "The room can cut and heal this lab’s links, and stop and start its machines.";
 
 /// A way back for the presenter.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, strum::EnumString)]
 #[strum(serialize_all = "lowercase")]
 pub enum Revert {
-    /// Goes back some seconds. The later turns play again, unless somebody acts before them.
+    /// Goes back some seconds, at most to the start. The later turns play again, unless somebody acts before them.
     Rewind,
     /// Removes the last turn, and goes back to its moment.
     Undo,
     /// Removes all turns, and goes back to when the room was given the run.
     Restart,
+}
+
+/// The scenario of the last participant's run that the lab has shown.
+#[derive(Default)]
+struct ParticipantsRun(RefCell<Option<Scenario>>);
+
+const fn is_request(scheduled: &Scheduled) -> bool {
+    matches!(scheduled.action, Action::Request { .. })
+}
+
+/// Returns a game's scenario and its first moment. Of the lesson's faults it keeps those up to the last time when all
+/// were healed, and it starts once the cluster has recovered from them.
+fn healthy_start(lesson: &Scenario) -> (Scenario, Time) {
+    let mut script = lesson.script.clone();
+    script.sort_by_key(|it| it.at);
+    let is_healthy_after = |at: Time| {
+        let done = &script[..script.partition_point(|it| it.at <= at)];
+        done.iter().enumerate().all(|(nth, it)| it.action.is_healed_by(&done[nth + 1..], lesson.nodes.len() as u8))
+    };
+    let mut times = script.iter().filter(|it| !is_request(it)).map(|it| it.at);
+    let healed_at = times.rfind(|&at| at < lesson.until && is_healthy_after(at));
+    let mut scenario = lesson.clone();
+    scenario.script.retain(|it| is_request(it) || Some(it.at) <= healed_at);
+    let from = healed_at.unwrap_or_default();
+    // A short run keeps most of what is left of it.
+    (scenario, from + RECOVERY.min(Span(lesson.until.since(from).0 / 10)))
 }
 
 impl LabState {
@@ -47,29 +77,60 @@ impl LabState {
         matches!(*self.joint_role.borrow(), Some(JointRole::Participant(_)))
     }
 
+    pub(super) fn joint_author(&self) -> Option<JointAuthor> {
+        if let Some(JointRole::Author(author)) = *self.joint_role.borrow() { Some(author) } else { None }
+    }
+
     /// Makes the run the room's from now on, and plays it: the lesson injects no more faults, and the run lasts long enough
-    /// for a game. A game first skips to the lesson's last fault or repair. A challenge keeps its own script and end.
+    /// for a game. A challenge keeps its own script and end.
+    ///
+    /// A game doesn't depend on what was done to the lab: it starts from the lesson's run, with a healthy cluster.
     pub fn start_joint_run(&self, is_game: bool) {
-        let is_request = |it: &Scheduled| matches!(it.action, Action::Request { .. });
-        let mut scenario = self.scenario.scenario();
-        let skipped = scenario.script.iter().filter(|it| is_game && it.by == Initiator::Lesson && !is_request(it));
-        let now = skipped.map(|it| it.at).fold(self.now(), Time::max);
-        self.lead_joint_run(now, None);
+        self.joint_role.take();
         self.clear_scheduled_stop();
+        if is_game {
+            self.reset_and_seek(Time::ZERO);
+            self.set_slowdown(self.lab().slowdown);
+        }
+        let (mut scenario, now) = match (is_game, self.challenge()) {
+            (true, None) => healthy_start(&self.lab().scenario),
+            (true, Some(_)) => (self.scenario.scenario(), self.lab().poster),
+            (false, _) => (self.scenario.scenario(), self.now()),
+        };
         if self.challenge().is_none() {
             scenario.script.retain(|it| it.at <= now || is_request(it));
             // With a calendar, the run's length is a setting that its figures depend on.
             if self.snapshot.with_untracked(|snapshot| snapshot.view.calendar.is_none()) {
                 scenario.until = scenario.until.max((now + self.simulated_span(DURATION)).min(RUN_END_MAX));
             }
-            self.restart_scenario_at(&scenario, now);
         }
+        self.resume_joint_run(now);
+        self.replay_without_turns(scenario, |at| at > now, now);
         self.play_to(None);
     }
 
     /// Makes the lab the author of a joint run that began at `since`.
-    pub fn lead_joint_run(&self, since: Time, faults_max: Option<u32>) {
-        self.joint_role.replace(Some(JointRole::Author { since, faults_max }));
+    pub fn resume_joint_run(&self, since: Time) {
+        let restart = |state: &Self| state.revert_joint_run(Revert::Restart);
+        let author = JointAuthor { since, faults_max: None, stroke_at: None, admit: Self::admit_action, restart };
+        self.joint_role.replace(Some(JointRole::Author(author)));
+    }
+
+    /// Sets the limit on the room's faults, and ends the latest stroke. Returns whether the lab is a joint run's author.
+    pub fn lead_joint_run(&self, faults_max: Option<u32>) -> bool {
+        self.update_author(|author| (author.faults_max, author.stroke_at) = (faults_max, None));
+        self.joint_author().is_some()
+    }
+
+    /// Notes that the current run is a participant's, for as long as nobody changes it.
+    pub fn credit_to_participant(&self) {
+        self.extensions.get_or_default::<ParticipantsRun>().0.replace(Some(self.scenario.scenario()));
+        self.refresh();
+    }
+
+    pub(super) fn shows_participants_run(&self) -> bool {
+        let credited = self.extensions.get_or_default::<ParticipantsRun>();
+        credited.0.borrow().as_ref().is_some_and(|credited| self.scenario.with(|shown| shown == credited))
     }
 
     /// Makes the lab an ordinary one again, which keeps the run.
@@ -80,20 +141,20 @@ impl LabState {
 
     /// Returns how many more turns may have a fault, if a challenge or else the presenter has set a limit.
     pub fn joint_faults_left(&self) -> Option<u32> {
-        let Some(JointRole::Author { since, faults_max }) = *self.joint_role.borrow() else { return None };
+        let faults_max = self.joint_author()?.faults_max;
         if let Some(challenge) = self.challenge()
             && self.challenge.attempt.with_untracked(ChallengeAttempt::is_checking_goals)
         {
             return Some(challenge.fault_budget.saturating_sub(self.with_run(|run| count_reader_faults(run))));
         }
-        let mut times = self.reader_action_times(|it| it.action.is_fault() && since < it.at && it.at <= self.now());
+        let mut times = self.turn_times(|it| it.action.is_fault() && it.at <= self.now());
         times.dedup();
         Some(faults_max?.saturating_sub(times.len() as u32))
     }
 
     /// Returns the time of the last turn, even if that is ahead of the cursor.
     pub fn last_turn_time(&self) -> Option<Time> {
-        self.reader_action_times(|_| true).pop()
+        self.turn_times(|_| true).pop()
     }
 
     /// Checks whether a participant's turn would be accepted now.
@@ -120,28 +181,52 @@ impl LabState {
     /// As for [`Self::check_turn`]. The run is then unchanged.
     pub fn take_turn(&self, actions: &[Action<Op>]) -> Result<(), String> {
         self.check_turn(actions)?;
-        // Acting in the past would start a branch, and a run has only so many.
-        let now = self.now();
-        if self.with_run(|run| now < run.simulated_until()) {
-            self.replay_without_turns(|at| at > now, now);
-        }
+        self.update_author(|author| author.stroke_at = None);
         for action in actions {
             if self.refusal_for_participant(action).is_none() {
                 self.apply_action(action.clone());
             }
         }
+        self.update_author(|author| author.stroke_at = None);
         Ok(())
+    }
+
+    /// Makes an action on the author's lab a turn, whether it is a participant's or the presenter's.
+    ///
+    /// Turns are counted and undone by their times, so each gets a moment of its own, after the start.
+    fn admit_action(&self, action: &Action<Op>) -> bool {
+        // `apply_action` reports a refusal, and the run stays as it is.
+        let Some(author) = self.joint_author().filter(|_| self.refusal_for(action).is_none()) else { return true };
+        let now = self.now();
+        let is_on_one_link = matches!(action, Action::Cut { .. } | Action::Heal { .. });
+        let is_same_stroke = author.stroke_at == Some(now) && is_on_one_link;
+        let is_counted = is_same_stroke && self.turn_times(|it| it.action.is_fault()).contains(&now);
+        if action.is_fault() && !is_counted && self.joint_faults_left() == Some(0) {
+            self.feedback.notice.set("No faults are left. Undo one, or start again.".to_owned());
+            return false;
+        }
+        // Acting in the past would start a branch, and a run has only so many.
+        if self.last_turn_time() > Some(now) || self.with_run(|run| now < run.simulated_until()) {
+            self.replay_without_turns(self.scenario.scenario(), |at| at > now, now);
+        }
+        if !is_same_stroke && self.last_turn_time().unwrap_or(author.since) == now {
+            self.seek(now + Span(1));
+        }
+        self.update_author(|author| author.stroke_at = is_on_one_link.then(|| self.now()));
+        true
     }
 
     /// Goes back, and pauses.
     pub fn revert_joint_run(&self, how: Revert) {
-        let Some(JointRole::Author { since, .. }) = *self.joint_role.borrow() else { return };
+        let Some(JointAuthor { since, .. }) = self.joint_author() else { return };
+        self.clear_scheduled_stop();
         self.pause();
+        let scenario = self.scenario.scenario();
         match (how, self.last_turn_time()) {
             (Revert::Rewind, _) => self.seek(self.now() - self.simulated_span(REWIND)),
-            (Revert::Undo, Some(last)) => self.replay_without_turns(|at| at >= last, last),
+            (Revert::Undo, Some(last)) => self.replay_without_turns(scenario, |at| at >= last, last),
             (Revert::Undo, None) => {}
-            (Revert::Restart, _) => self.replay_without_turns(|at| at > since, since),
+            (Revert::Restart, _) => self.replay_without_turns(scenario, |at| at > since, since),
         }
     }
 
@@ -194,14 +279,20 @@ impl LabState {
         if is_offered { self.refusal_for(action) } else { Some(NOT_OFFERED.to_owned()) }
     }
 
-    fn reader_action_times(&self, is_wanted: impl Fn(&Scheduled) -> bool) -> Vec<Time> {
-        self.with_script(|script| {
-            script.iter().filter(|it| it.by == Initiator::Reader && is_wanted(it)).map(|it| it.at).collect()
-        })
+    fn update_author(&self, change: impl FnOnce(&mut JointAuthor)) {
+        if let Some(JointRole::Author(author)) = &mut *self.joint_role.borrow_mut() {
+            change(author);
+        }
     }
 
-    fn replay_without_turns(&self, is_removed: impl Fn(Time) -> bool, to: Time) {
-        let mut scenario = self.scenario.scenario();
+    /// Returns the times of the turns' actions. It leaves out those from before the handover.
+    fn turn_times(&self, is_wanted: impl Fn(&Scheduled) -> bool) -> Vec<Time> {
+        let Some(JointAuthor { since, .. }) = self.joint_author() else { return Vec::new() };
+        let is_turn = |it: &&Scheduled| it.by == Initiator::Reader && it.at > since && is_wanted(it);
+        self.with_script(|script| script.iter().filter(is_turn).map(|it| it.at).collect())
+    }
+
+    fn replay_without_turns(&self, mut scenario: Scenario, is_removed: impl Fn(Time) -> bool, to: Time) {
         scenario.script.retain(|it| it.by != Initiator::Reader || !is_removed(it.at));
         if self.challenge.attempt.with_untracked(ChallengeAttempt::is_checking_goals) {
             self.challenge.attempt.set(ChallengeAttempt::new(self.challenge()));

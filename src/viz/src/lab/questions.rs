@@ -30,13 +30,19 @@ impl LabState {
         for question in self.questions() {
             let at = question.answer_time();
             if from < at && at <= to && question.is_open() && question.is_reached() {
-                pause = pause.or(Some(at));
+                pause = pause.or((at > self.playback.experiment_end.get()).then_some(at));
                 question.mark_met(self.is_lesson_run.get());
             }
         }
         if let Some(at) = pause.filter(|_| self.playback.playing.get_untracked()) {
             self.pause_at(at);
         }
+    }
+
+    /// Lets a control in the text, which has just acted, show its own run: the answers that it has skipped, or that it
+    /// plays through, don't pause it.
+    pub(crate) fn play_through_answers(&self) {
+        self.playback.experiment_end.set(self.playback.play_until.get().map_or(self.now(), |(at, _)| at));
     }
 
     /// Returns the moment that answers the last question that the reader has got past, or else the opening one.
@@ -56,6 +62,9 @@ impl LabState {
     pub(crate) fn play_to_answer(&self, at: Time, is_after_lab: bool) {
         /// The length of the lead-up, in µs of real time.
         const LEAD_US: u64 = 5_000_000;
+        if self.refuses_other_run() {
+            return;
+        }
         if self.now() >= at || !self.is_lesson_run.get() {
             let from = at - Span(LEAD_US / u64::from(self.playback.slowdown.get_untracked().max(1)));
             self.seek_in_lesson_run(if is_after_lab { from } else { self.lab().poster.min(from) });

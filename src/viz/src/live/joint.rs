@@ -12,8 +12,10 @@ use crate::panels::share_link::decode_run;
 pub struct JointChunk {
     /// Gives the run to the room, for a game if the flag is set, and returns the moment.
     pub start: fn(&LabState, bool) -> f64,
-    /// Makes the lab the author since a moment, with a limit on faults unless that is 0. Returns the run's state as JSON.
-    pub lead: fn(&LabState, f64, u32) -> String,
+    /// Makes the lab the author again, of a run that the room was given at this moment.
+    pub resume: fn(&LabState, f64),
+    /// Sets the limit on faults, or none for 0. Returns the run's state as JSON, which is `null` unless the lab is its author.
+    pub lead: fn(&LabState, u32) -> String,
     /// Returns why an encoded turn is refused, if it is. Otherwise applies it, if the flag says that it is due.
     pub take_turn: fn(&LabState, &str, bool) -> Option<String>,
     /// Goes back in the way that has this name.
@@ -24,20 +26,37 @@ pub struct JointChunk {
     pub follow: fn(&LabState, &str, bool, u32) -> bool,
     /// Makes the lab an ordinary one again.
     pub leave: fn(&LabState),
+    /// Has the lab's sentences speak of its run as a participant's.
+    pub credit: fn(&LabState),
 }
 
 /// The table that the split point returns.
-pub static CHUNK: JointChunk =
-    JointChunk { start, lead, take_turn, revert, join, follow, leave: LabState::leave_joint_run };
+pub static CHUNK: JointChunk = JointChunk {
+    start,
+    resume,
+    lead,
+    take_turn,
+    revert,
+    join,
+    follow,
+    leave: LabState::leave_joint_run,
+    credit: LabState::credit_to_participant,
+};
 
 fn start(state: &LabState, is_game: bool) -> f64 {
     state.start_joint_run(is_game);
     state.now().0 as f64
 }
 
+fn resume(state: &LabState, since: f64) {
+    state.resume_joint_run(Time(since as u64));
+}
+
 /// Written by hand, so that phones don't have to fetch a JSON library.
-fn lead(state: &LabState, since: f64, faults_max: u32) -> String {
-    state.lead_joint_run(Time(since as u64), (faults_max > 0).then_some(faults_max));
+fn lead(state: &LabState, faults_max: u32) -> String {
+    if !state.lead_joint_run((faults_max > 0).then_some(faults_max)) {
+        return "null".to_owned();
+    }
     let (playback, now) = (&state.playback, state.now());
     format!(
         r#"{{"code":"{}","plays":{},"slowdown":{},"faultsLeft":{},"canUndo":{},"isOver":{}}}"#,

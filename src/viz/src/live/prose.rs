@@ -45,7 +45,11 @@ fn on_question_change(handle: &LabHandle, event: &Event) {
     if event.type_() == "reopened" {
         state.reset_and_seek(state.latest_answer_time());
     }
-    state.follow_text(state.latest_answer_time(), now_ms());
+    // A run that has passed the answer on its way to a later moment stays at that moment.
+    let has_passed = closest(event, "[data-met]").is_some() && state.now() > state.latest_answer_time();
+    if !has_passed {
+        state.follow_text(state.latest_answer_time(), now_ms());
+    }
     // A picture may show more once its question is settled.
     state.refresh();
     frame::request_frame();
@@ -179,6 +183,7 @@ fn parse_settings(code: &str) -> Vec<(&str, &str)> {
 fn run_step(state: &LabState, code: &str, is_first: bool) -> bool {
     let (sign, rest) = code.split_at_checked(1).unwrap_or_default();
     match (sign, rest.parse().ok().map(Span)) {
+        ("@" | "=", _) if state.refuses_other_run() => return false,
         ("@", Some(at)) => {
             state.seek_in_lesson_run(Time(at.0));
             state.feedback.notice.set(String::new());
@@ -205,6 +210,7 @@ pub(super) fn run_steps(state: &LabState, steps: &str, outcome: Option<String>, 
         // After a refused step, the rest would not do what the text says.
         _ => steps.split(' ').enumerate().all(|(nth, code)| run_step(state, code, nth == 0)),
     };
+    state.play_through_answers();
     if is_done && let Some(text) = outcome {
         let at = state.playback.play_until.get().map_or(state.now(), |(at, _)| at);
         state.playback.experiment_outcome.replace(Some(LessonSentence { at, text, ..LessonSentence::default() }));

@@ -77,6 +77,7 @@ pub(super) fn run_command(handle: &LabHandle, command: ToolCommand) {
         ToolCommand::PlayFrom(from, stop) => {
             state.seek(from);
             state.play_to(stop);
+            state.play_through_answers();
         }
         ToolCommand::SetSetting { key, value } => {
             if let Err(why) = state.set_setting(&key, &value) {

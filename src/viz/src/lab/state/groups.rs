@@ -24,6 +24,8 @@ pub struct Playback {
     pub slowdown: ArcRwSignal<u32>,
     /// While a span from the text plays: the time to stop at, and the slowdown to restore.
     pub play_until: Cell<Option<(Time, u32)>>,
+    /// The moment that a control in the text is taking the lab to. Playback pauses for no question up to there.
+    pub(in crate::lab) experiment_end: Cell<Time>,
     /// The lesson's closing sentence for an experiment, until the run changes.
     pub(crate) experiment_outcome: RefCell<Option<LessonSentence>>,
     /// Whether the reader prefers reduced motion.
@@ -48,14 +50,24 @@ pub(in crate::lab) struct Glide {
 #[derive(Clone)]
 pub(crate) enum JointRole {
     /// It applies the participants' turns.
-    Author {
-        /// When the room was given the run.
-        since: Time,
-        /// How many turns with a fault the room has after that.
-        faults_max: Option<u32>,
-    },
+    Author(JointAuthor),
     /// It shows the author's run. Its own actions are only proposed.
     Participant(Rc<ProposeAction>),
+}
+
+/// The state of a joint run's author. It holds its functions, which keeps their code out of the first chunk.
+#[derive(Clone, Copy)]
+pub(crate) struct JointAuthor {
+    /// When the room was given the run. Every turn is later, and the cursor is never earlier.
+    pub(in crate::lab) since: Time,
+    /// How many turns with a fault the room has.
+    pub(in crate::lab) faults_max: Option<u32>,
+    /// The time of the latest turn, while more links of its stroke may follow.
+    pub(in crate::lab) stroke_at: Option<Time>,
+    /// Prepares the run for an action, and returns whether the room may take it.
+    pub(in crate::lab) admit: fn(&LabState, &Action<Op>) -> bool,
+    /// Removes all turns.
+    pub(in crate::lab) restart: fn(&LabState),
 }
 
 /// Sends an action to a joint run's author, and returns whether it could be sent.

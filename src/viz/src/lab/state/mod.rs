@@ -19,7 +19,7 @@ use registry::Run;
 use sim::{EventId, ProcessId, Time};
 
 use self::groups::{ChallengeState, CutTools, Details, Feedback, Focus, Playback, Sizes};
-pub(super) use self::groups::{Glide, JointRole};
+pub(super) use self::groups::{Glide, JointAuthor, JointRole};
 pub(crate) use self::question::Question;
 use self::question::Questions;
 use super::comparison::Comparison;

@@ -116,3 +116,18 @@ fn playback_pauses_at_an_answer_only_if_the_reader_has_reached_its_question() {
         assert_eq!((state.now(), question.met_in_lesson_run.get()), expected);
     }
 }
+
+#[test]
+fn an_experiment_is_not_paused_by_an_answer_that_it_skips_or_plays_through() {
+    let (before, after) = (ms(4_000), ms(6_000));
+    for (from, stop) in [(after, None), (after, Some(ms(7_000))), (before, Some(ms(7_000)))] {
+        let (state, question) = (parted(), Asked::default());
+        state.register_questions(vec![Box::new(question.clone())]);
+        state.seek_in_lesson_run(from);
+        state.play_to(stop.map(|at| (at, 1)));
+        state.play_through_answers();
+        state.seek(ms(6_100));
+        state.mark_passed_questions(Time::ZERO, state.now());
+        assert_eq!((state.now(), state.playback.playing.get(), question.is_open()), (ms(6_100), true, false));
+    }
+}

@@ -25,7 +25,7 @@ fn author(faults_max: Option<u32>) -> LabState {
     state.seek(ms(1_000));
     state.set_slowdown(5);
     state.start_joint_run(false);
-    state.lead_joint_run(state.now(), faults_max);
+    state.lead_joint_run(faults_max);
     state
 }
 
@@ -53,12 +53,35 @@ fn the_lesson_stops_cutting_and_the_run_lasts_ten_minutes() {
 }
 
 #[test]
-fn a_game_starts_after_the_lessons_last_action() {
+fn undo_leaves_what_was_done_before_the_room_got_the_run() {
     let state = parted();
-    let last = state.with_script(|script| script.last().unwrap().at);
-    state.start_joint_run(true);
-    assert!(last > Time::ZERO);
-    assert_eq!(state.now(), last);
+    state.seek(ms(1_000));
+    state.apply_action(crash(0));
+    state.start_joint_run(false);
+    state.lead_joint_run(Some(1));
+    assert_eq!(state.last_turn_time(), None);
+    state.take_turn(&[crash(1)]).unwrap();
+    assert_eq!(state.joint_faults_left(), Some(0));
+    for how in [Revert::Undo, Revert::Undo, Revert::Rewind, Revert::Restart] {
+        state.revert_joint_run(how);
+        assert_eq!((turn_times(&state), state.now() >= ms(1_000)), (vec![ms(1_000)], true), "{how:?}");
+    }
+}
+
+#[test]
+fn a_participants_run_is_theirs_until_the_presenter_changes_it() {
+    let state = parted();
+    let sentence = || {
+        while state.advance_baseline(|| false) {}
+        render_status_line(&state).into_string().to_lowercase()
+    };
+    state.seek(ms(1_100));
+    state.apply_action(crash(1));
+    state.pause_at(ms(2_000));
+    state.credit_to_participant();
+    assert!(sentence().contains("they crashed"), "{}", sentence());
+    state.apply_action(crash(2));
+    assert!(sentence().contains("you crash"), "{}", sentence());
 }
 
 #[test]
@@ -67,7 +90,7 @@ fn a_challenges_budget_replaces_the_presenters_limit() {
     let state = begun(lab.clone());
     state.start_challenge(lab.challenge.clone());
     state.start_joint_run(false);
-    state.lead_joint_run(state.now(), Some(5));
+    state.lead_joint_run(Some(5));
     assert_eq!(state.joint_faults_left(), Some(1));
     turn_at(&state, 1_000, &[crash(0)]).unwrap();
     assert_eq!(state.joint_faults_left(), Some(0));
@@ -145,7 +168,7 @@ fn every_lab_of_the_course_can_be_given_to_a_room() {
         author.seek(Time(1_000));
         author.start_joint_run(false);
         assert_eq!(author.feedback.notice.get(), "", "{}", block.lab.id);
-        author.lead_joint_run(author.now(), None);
+        author.lead_joint_run(None);
         author.seek(author.now() + Span(1_000));
         let is_taken = author.take_turn(&[crash(0)]).is_ok();
         assert_eq!(is_taken, !turn_times(&author).is_empty(), "{}", block.lab.id);

@@ -7,6 +7,7 @@ mod drive;
 mod effects;
 mod explain;
 mod following;
+mod game;
 mod headline;
 mod invitation;
 mod joint;

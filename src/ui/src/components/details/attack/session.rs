@@ -182,6 +182,9 @@ impl Session {
     }
 
     fn show_run_in_lab(self, lab: LabContext, scenario: &Scenario, at: Time, name: String) {
+        if lab.update(LabState::refuses_other_run) {
+            return;
+        }
         let Ok(run) = scenario.start() else { return };
         self.shown_scenario.set(Some(run.scenario()));
         let replaced = lab.update(|state| state.show_other_run(run, at));
@@ -190,6 +193,9 @@ impl Session {
     }
 
     pub(super) fn restore_own_run(self, lab: LabContext) {
+        if lab.update(LabState::refuses_other_run) {
+            return;
+        }
         let own = self.own_run.write_value().take();
         self.shown_run.set(None);
         self.shown_scenario.set(None);
