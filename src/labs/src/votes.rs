@@ -2,7 +2,7 @@
 
 /// The votes on one asking of a question.
 pub struct Poll {
-    /// When the voting ended, in ISO 8601.
+    /// When it was asked, in ISO 8601.
     pub time: String,
     pub lesson: String,
     pub question: String,

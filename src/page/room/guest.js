@@ -7,7 +7,7 @@ import { attendAll, offered, tell } from './passed.js';
 import { question } from './question.js';
 import { receive, restore } from './runs.js';
 import { keep, leave, seat, seatingIn } from './seat.js';
-import { kept, page, token } from './state.js';
+import { kept, page } from './state.js';
 import { watch } from './wire.js';
 
 /** @typedef {import('./state.js').Room} Room */
@@ -21,8 +21,6 @@ let room;
 let standing = 'open';
 let closedAt = 0;
 let hasServerStopped = false;
-/** What this seat was when its room closed. @type {import('./seat.js').Seat | undefined} */
-let left;
 /** The question that a reader who does not follow has opened. It stays open through a restart of the server. */
 let opened = '';
 let hasSeenOffer = false;
@@ -108,15 +106,14 @@ const draw = () => {
 };
 
 const hasLeft = () => window.name === 'cutset-room' || (standing === 'closed' && Date.now() - closedAt > LINGERS_MS);
-const fresh = token();
 const wake = watch({
   asks: () => document.hidden || hasLeft() ? undefined
-    : { query: `seat=${left?.id ?? (seat().heard ? seat().id : fresh)}&follows=${Number(follower.is())}` },
+    : { query: `seat=${seat().id}&follows=${Number(follower.is())}` },
   /** @param {Room} now */
   heard(now) {
     const first = !room;
-    keep(own => { if (!seat().heard) Object.assign(own, left ?? { id: fresh }); });
-    [room, standing, left] = [now, 'open', undefined];
+    keep();
+    [room, standing] = [now, 'open'];
     show(true);
     tell(seatingIn(now));
     if (first) { attendAll(draw); restore(); }
@@ -126,7 +123,7 @@ const wake = watch({
     if (standing === 'closed') return;
     standing = why === 'quiet' ? 'quiet' : 'closed';
     if (standing === 'closed') {
-      [left, closedAt, hasServerStopped] = [seat(), room ? Date.now() : 0, why === 'stopped'];
+      [closedAt, hasServerStopped] = [room ? Date.now() : seat().heard, why === 'stopped'];
       leave();
       tell('');
     } else if (seat().heard) show(true);

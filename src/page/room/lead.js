@@ -3,13 +3,16 @@
 //
 // There are two records, the desk and the screen, and of each the newest holds. Windows of one browser pass them on
 // directly, so they need no server. With the room's key they also go through the server, and what is public with them.
-// Whoever sees that the server is behind tells it again: that is all it takes to come back after a restart.
+// A window that sees that the server is behind sends them again, and so the room comes back after a restart.
+// The votes travel the same ways, but their copies are merged.
 import { after, base, kept } from './state.js';
+import { NO_VOTES, merge, nextMissing } from './votes.js';
 import { request, watch } from './wire.js';
 
 /** @typedef {import('./state.js').Desk} Desk */
 /** @typedef {import('./state.js').Screen} Screen */
 /** @typedef {import('./state.js').Room & import('./state.js').Counts} View */
+/** @typedef {import('./votes.js').Votes} Votes */
 /** @typedef {{ address: string, name: string, code: string[], lead: string[] }} Way */
 /** @typedef {'none' | 'open' | 'quiet' | 'closed' | 'stopped' | 'refused'} Standing */
 
@@ -18,11 +21,17 @@ const COURTESY_MS = 700;
 /** Between two of its pages, the projector's window is away for a moment. */
 const AWAY_MS = 2_500;
 
-const stored = kept('sessionStorage', 'lead', { key: '', desk: /** @type {Desk} */ ({ n: 0 }), screen: /** @type {Screen} */ ({ n: 0 }) });
+const stored = kept('sessionStorage', 'lead', {
+  key: '',
+  desk: /** @type {Desk} */ ({ n: 0 }),
+  screen: /** @type {Screen} */ ({ n: 0 }),
+});
+const storedVotes = kept('sessionStorage', 'votes', NO_VOTES);
 export const channel = new BroadcastChannel(`cutset ${base.pathname}`);
 
 export const lead = {
   ...stored.get(),
+  votes: storedVotes.get(),
   standing: /** @type {Standing} */ ('none'),
   view: /** @type {View | undefined} */ (undefined),
   /** The addresses under which the room reaches the server; not known at first. */
@@ -32,7 +41,9 @@ export const lead = {
 /** @type {(() => void)[]} */
 const listeners = [];
 /** @param {() => void} listener */
-export const onChange = listener => { listeners.push(listener); };
+export const onChange = (listener) => {
+  listeners.push(listener);
+};
 let leftAt = 0;
 const changed = () => {
   leftAt = lead.screen.closed ? leftAt || Date.now() : 0;
@@ -53,14 +64,28 @@ const jointRun = () => {
   return joint && joint.id === lead.desk.handover?.id ? { ...joint, plays: joint.plays && !closed } : null;
 };
 const publicOf = {
-  desk: () => ({ desk: lead.desk, ask: lead.desk.ask ?? null, said: lead.desk.said ?? null, run: lead.desk.run ?? null, ...!lead.desk.handover && { joint: null } }),
-  screen: () => ({ screen: lead.screen, place: lead.screen.place ?? null, joint: jointRun(), turns: lead.screen.turns ?? null }),
+  desk: () => ({
+    desk: lead.desk,
+    ask: lead.desk.ask ?? null,
+    wording: lead.desk.wording ?? null,
+    said: lead.desk.said ?? null,
+    run: lead.desk.run ?? null,
+    ...(!lead.desk.handover && { joint: null }),
+  }),
+  screen: () => ({
+    screen: lead.screen,
+    place: lead.screen.place ?? null,
+    joint: jointRun(),
+    turns: lead.screen.turns ?? null,
+  }),
 };
 const RECORDS = /** @type {const} */ (['desk', 'screen']);
-const sending = { desk: false, screen: false };
+const sending = { desk: false, screen: false, votes: false };
+/** The votes that the server is known to have. */
+let serverVotes = NO_VOTES;
 
 /** One request at a time for each record, so that they arrive in order. @param {'desk' | 'screen'} name */
-const publish = async name => {
+const publish = async (name) => {
   if (!hasRoom() || sending[name]) return;
   sending[name] = true;
   for (let sent = 0; sent < lead[name].n;) {
@@ -68,13 +93,42 @@ const publish = async name => {
     const { status } = await request('PUT', { key: lead.key, body: publicOf[name]() });
     // The server takes no run that is too long, or that it can't read.
     if (name === 'desk' && (status === 413 || status === 422) && lead.desk.run) decide({ run: undefined });
-    else if (name === 'screen' && (status === 413 || status === 422) && lead.desk.handover) decide({ handover: undefined });
+    else if (name === 'screen' && (status === 413 || status === 422) && lead.desk.handover)
+      decide({ handover: undefined });
     else if (status === 0) setTimeout(catchUp, COURTESY_MS);
   }
   sending[name] = false;
 };
+const publishVotes = async () => {
+  if (sending.votes) return;
+  sending.votes = true;
+  while (lead.standing === 'open') {
+    const [votes, room] = [nextMissing(lead.votes, serverVotes), lead.view?.room];
+    if (!votes) break;
+    const { status } = await request('PUT', { key: lead.key, body: { votes } });
+    if (status === 0) {
+      setTimeout(catchUp, COURTESY_MS);
+      break;
+    }
+    if (room === lead.view?.room) serverVotes = merge(serverVotes, votes);
+  }
+  sending.votes = false;
+};
 const catchUp = () => {
+  publishVotes();
   for (const name of RECORDS) if (lead.standing === 'open' && (lead.view?.[name]?.n ?? 0) < lead[name].n) publish(name);
+};
+
+/** @param {Votes} votes */
+const keepVotes = (votes) => storedVotes.set((lead.votes = votes));
+
+/** Adds votes from the server, and passes them on to this browser's other windows. @param {Votes} [votes] */
+const hearVotes = (votes) => {
+  if (!votes) return;
+  serverVotes = merge(votes, serverVotes);
+  if (votes.polls.length === 0 && votes.since <= lead.votes.since) return;
+  keepVotes(merge(votes, lead.votes));
+  channel.postMessage({ votes });
 };
 
 /** @param {{ desk?: Desk, screen?: Screen }} others */
@@ -84,20 +138,21 @@ const adopt = ({ desk, screen }) => {
 };
 
 /** @param {'desk' | 'screen'} name */
-const spread = name => {
+const spread = (name) => {
   channel.postMessage({ [name]: lead[name] });
   publish(name);
   changed();
 };
 
 /** Changes the desk. @param {Partial<Desk>} change */
-export const decide = change => {
+export const decide = (change) => {
   lead.desk = { ...lead.desk, ...change, n: after(lead.desk.n) };
   spread('desk');
 };
 
 /** Has the projector's window do something, if there is one. @param {import('./state.js').Order} order @param {Partial<Desk>} [change] */
-export const cue = (order, change) => decide({ ...change, cue: { ...order, id: after(lead.desk.n), to: lead.screen.id ?? '' } });
+export const cue = (order, change) =>
+  decide({ ...change, cue: { ...order, id: after(lead.desk.n), to: lead.screen.id ?? '' } });
 
 /** Says what the projector shows. @param {Omit<Screen, 'n'>} screen @param {boolean} [leaves] This page is going away. */
 export const report = (screen, leaves) => {
@@ -108,7 +163,16 @@ export const report = (screen, leaves) => {
 };
 
 /** A desk without a question. */
-export const UNASKED = { ask: undefined, before: undefined, said: undefined };
+export const UNASKED = { ask: undefined, wording: undefined, because: undefined, before: undefined, said: undefined };
+
+/** Ends the question, and removes all votes so far from every copy. */
+export const clearVotes = () => {
+  decide(UNASKED);
+  keepVotes({ since: Math.max(lead.desk.n, (lead.votes.polls.at(-1)?.round ?? 0) + 1, lead.votes.since), polls: [] });
+  channel.postMessage({ votes: lead.votes });
+  publishVotes();
+  changed();
+};
 
 /** A request with the key. @param {string} method @param {{ query?: string, body?: unknown }} [parts] */
 export const asLeader = (method, parts) => request(method, { ...parts, key: lead.key });
@@ -118,18 +182,29 @@ export const findWays = async () => {
   changed();
 };
 
+/**
+ * A browser has six connections to a server, and hidden tabs would hold them all. But the projector may be hidden and
+ * still be seen, and votes arrive while the presenter is in another window.
+ */
+const isListening = () => !document.hidden || window.name === 'cutset-room' || Boolean(lead.desk.ask);
+
 const wake = watch({
-  // A browser has six connections to a server, and hidden tabs would hold them all. The projector may be hidden and still be seen.
-  asks: () => lead.key && lead.standing !== 'refused' && (!document.hidden || window.name === 'cutset-room') ? { key: lead.key } : undefined,
+  asks: () => (lead.key && lead.standing !== 'refused' && isListening() ? { key: lead.key } : undefined),
   /** @param {View} view */
   heard(view) {
     const isNew = view.room !== lead.view?.room;
     Object.assign(lead, { view, standing: 'open' });
+    if (isNew) serverVotes = NO_VOTES;
+    hearVotes(view.votes);
     adopt(view);
-    if (isNew) { findWays(); catchUp(); } else setTimeout(catchUp, COURTESY_MS);
+    if (isNew) {
+      findWays();
+      catchUp();
+    } else setTimeout(catchUp, COURTESY_MS);
     changed();
   },
-  lost(why) {
+  lost(why, reply) {
+    hearVotes(reply?.votes);
     // Pages go on asking a server that has stopped, and so learn of the next one.
     if (why !== 'quiet' || !['closed', 'stopped'].includes(lead.standing)) lead.standing = why;
     changed();
@@ -137,7 +212,7 @@ const wake = watch({
 });
 
 /** @param {string} key */
-const useKey = key => {
+const useKey = (key) => {
   Object.assign(lead, { key, standing: 'none' });
   changed();
   wake();
@@ -153,16 +228,30 @@ export const open = async (key = lead.key) => {
   return status !== 0;
 };
 
-/** Closes the room, and clears the desk for the next one. Says whether the server has done so. */
+/** Closes the room, and clears the desk for the next one. The votes are kept. Says whether the server has done so. */
 export const close = async () => {
   decide({ ...UNASKED, run: undefined, handover: undefined, invites: undefined, time: undefined });
-  return (await asLeader('DELETE')).status === 204;
+  // The server forgets the votes, so this window first ends the voting and fetches the last ones.
+  if ((await asLeader('PUT', { body: { ask: null } })).status === 0) return false;
+  const { status, body } = await asLeader('GET');
+  hearVotes(body.votes);
+  return status !== 0 && (await asLeader('DELETE')).status === 204;
 };
 
 channel.addEventListener('message', ({ data }) => {
-  if (data.hello) channel.postMessage({ key: lead.standing === 'refused' ? '' : lead.key, desk: lead.desk, screen: lead.screen });
+  if (data.hello)
+    channel.postMessage({
+      key: lead.standing === 'refused' ? '' : lead.key,
+      desk: lead.desk,
+      screen: lead.screen,
+      votes: lead.votes,
+    });
   if (data.key && data.key !== lead.key && (data.isNew || !lead.key || lead.standing === 'refused')) useKey(data.key);
-  if (!data.desk && !data.screen) return;
+  if (!data.desk && !data.screen && !data.votes) return;
+  if (data.votes) {
+    keepVotes(merge(lead.votes, data.votes));
+    setTimeout(catchUp, COURTESY_MS);
+  }
   adopt(data);
   changed();
 });

@@ -1,8 +1,9 @@
 // @ts-check
 // Starts the presenter's window, and connects its components (`ui::components::presenter`) to the other windows and the server.
 
-import { UNASKED, asLeader, channel, close, cue, decide, findWays, hasScreen, lead, onChange, open, report } from './lead.js';
+import { UNASKED, asLeader, channel, clearVotes, close, cue, decide, findWays, hasScreen, lead, onChange, open, report } from './lead.js';
 import { make, one } from './marks.js';
+import { tallies } from './votes.js';
 
 const PING_MS = 2_000;
 /** How often the components look at the state, which also changes with time alone. */
@@ -52,11 +53,13 @@ const requests = {
   fetchRun: async ({ run }) => (await asLeader('GET', { query: `run=${run}` })).body.code,
   openRoom: () => open(),
   closeRoom: close,
+  clearVotes,
 };
 const client = {
   state() {
     const { standing: connection, desk, screen, view: server, ways: addresses, key } = lead;
-    return JSON.stringify({ connection, desk, screen, server, addresses, picture, isRemote, hasKey: Boolean(key), hasScreen: hasScreen() }, withoutNulls);
+    const votes = { since: lead.votes.since, polls: tallies(lead.votes) };
+    return JSON.stringify({ connection, desk, screen, server, votes, addresses, picture, isRemote, hasKey: Boolean(key), hasScreen: hasScreen() }, withoutNulls);
   },
   /** @param {() => void} listener */
   subscribe(listener) {

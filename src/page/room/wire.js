@@ -36,7 +36,7 @@ export const request = async (method, { query, body, key, stop = new AbortContro
  * @typedef {object} Watcher
  * @property {() => { query?: string, key?: string } | undefined} asks With what to ask; nothing, to rest until woken.
  * @property {(room: T) => void} heard
- * @property {(why: 'quiet' | 'closed' | 'stopped' | 'refused') => void} lost
+ * @property {(why: 'quiet' | 'closed' | 'stopped' | 'refused', reply?: Partial<T>) => void} lost
  */
 
 /**
@@ -76,7 +76,7 @@ export const watch = ({ asks, heard, lost }) => {
     clearTimeout(quiet);
     quiet = failures = 0;
     retry = setTimeout(ask, body?.room ? 0 : backoff(0));   // what is told may fail, and must not end the asking
-    if (body?.room) heard(body); else lost(status === 401 ? 'refused' : body?.stopped ? 'stopped' : 'closed');
+    if (body?.room) heard(body); else lost(status === 401 ? 'refused' : body?.stopped ? 'stopped' : 'closed', body);
   };
   const wake = () => {
     at = LOST;

@@ -62,6 +62,7 @@ pub(crate) const ROOM: Bundle = Bundle {
         ("seat.js", include_str!("../../../page/room/seat.js")),
         ("state.js", include_str!("../../../page/room/state.js")),
         ("track.js", include_str!("../../../page/room/track.js")),
+        ("votes.js", include_str!("../../../page/room/votes.js")),
         ("wire.js", include_str!("../../../page/room/wire.js")),
     ],
     styles: &[("room.css", "lab"), ("presenter.css", "lab")],

@@ -137,7 +137,7 @@ describe('a room of 25', () => {
     assert.equal(await momentOf(projector, 'two-leaders'), 5500);
     assert.deepEqual(await projector.locator('.votes-before').allTextContents(), [7, 5, 7, 6].map((count) => `${count} before discussion`));
     await everyone((page) => says(page.locator('.room-fate'), 'The answer is b.'));
-    await says(late.page.locator('.room-fate'), 'The room has moved on. Your answer is kept here.');
+    await says(late.page.locator('.room-fate'), 'Your answer didn’t reach the room in time');
     assert.deepEqual([presenter, ...people].flatMap(({ record }) => [...record.errors, ...record.breaches]), []);
   });
 

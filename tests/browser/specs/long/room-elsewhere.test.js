@@ -116,6 +116,8 @@ describe('a room elsewhere', () => {
       await other.press('.room-ask [value="d"]');
       await counted(desk.locator(poll), [0, 0, 0, 1]);
       await desk.getByRole('link', { name: /^Show at 5500 ms/ }).click();
+      await says(desk.locator('[data-leaving]'), 'A question is open.');
+      await desk.getByRole('link', { name: /^Show at 5500 ms/ }).click();
       await says(desk.locator('[data-shows]'), 'at 5500 ms');
       await button(desk, 'Send this run to everyone').click();
       await until('the run', () => other.run(() => document.querySelector('#two-leaders [data-clock]').dataset.us), (us) => us === '5500000', 60_000);

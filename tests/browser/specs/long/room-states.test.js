@@ -143,6 +143,7 @@ describe('the states of a room', () => {
       await says(projector.locator('.room-said'), '<i>Ada’s run, with 1 fault');
       await projector.locator('.is-filling .trial', { hasText: '0 faults left' }).waitFor();
       await showsMoment(projector, 'hold-two-leaders', 1_000);
+      await says(projector.locator('.is-filling .now-line'), /\b(they|their)\b/i);
       await isSound('a run from the room', projector);
       await projector.locator('.is-filling').getByRole('button', { name: 'Controls' }).click();
       // It can be watched to its pass, and again.
@@ -160,6 +161,7 @@ describe('the states of a room', () => {
       const other = await join(browser, server, `${pages.lesson}${link}`);
       await says(other.page.locator('.room-passed'), 'This run came by a link, so the room doesn’t count it.');
       await says(board, '1 of 2 have passed');
+      assert.equal(await board.locator('.is-not').evaluate((cell) => getComputedStyle(cell).backgroundColor), 'rgba(0, 0, 0, 0)', 'only a run is solid');
       await other.context.close();
       await press(button(page, 'Take it back'));
       await until('the run to be gone', () => board.locator('.votes button').count(), (count) => count === 0);

@@ -7,8 +7,8 @@ use viz::dom::events::number_attribute;
 use viz::dom::page::{attribute, find};
 use web_sys::Element;
 
-use super::Presenter;
 use super::client::{Desk, Pass, ProjectorCommand, Request};
+use super::{Confirmation, Presenter};
 use crate::components::mounting;
 use crate::components::widgets::aria_bool;
 
@@ -119,6 +119,9 @@ fn Leaderboard(presenter: Presenter, challenge: Challenge) -> impl IntoView {
         let (Some(pass @ Pass { run: Some(run), .. }), challenge) = (chosen_pass(), challenge.get_value()) else {
             return;
         };
+        if !presenter.may_end_question(Confirmation::LeaveByOtherControl) {
+            return;
+        }
         spawn_local(async move {
             let code = presenter.send_request(&Request::FetchRun { run }).await.as_string();
             error.set(match code {
@@ -144,7 +147,7 @@ fn Leaderboard(presenter: Presenter, challenge: Challenge) -> impl IntoView {
     };
     view! {
         <ol class="votes is-board">{passed}{not_yet}</ol>
-        <p class="poll-key" hidden=move || passes.read().is_empty()>"Solid: a run that its author lets you show; press it. Hollow: passed, not shared."</p>
+        <p class="poll-key" hidden=move || passes.read().is_empty()>"Solid: a run that its author lets you show; press it. Hollow: passed, not shared. Dotted: not yet."</p>
         <div class="poll-solved" hidden=move || chosen_pass().is_none()>
             <p>{about}</p>
             <button class="btn is-main" type="button" on:click=show>"Show it to the room"</button>

@@ -43,6 +43,8 @@ pub(super) enum Request {
     FetchRun {
         run: u32,
     },
+    /// Ends the question, and removes all votes so far.
+    ClearVotes,
     /// These resolve to whether the server has answered.
     OpenRoom,
     CloseRoom,
@@ -74,6 +76,7 @@ pub(super) struct RoomState {
     pub(super) desk: Desk,
     pub(super) screen: Screen,
     pub(super) server: ServerView,
+    pub(super) votes: Votes,
     /// The addresses at which the room reaches the server, once they are known.
     pub(super) addresses: Option<Vec<Address>>,
     /// The projector's picture, as HTML from a window of the same browser and origin.
@@ -100,6 +103,11 @@ impl RoomState {
     /// Returns the question that the room is being asked, or whose answers are shown.
     pub(super) fn current_question(&self) -> Option<&Question> {
         self.desk.ask.as_ref().filter(|_| self.has_room())
+    }
+
+    /// Returns a round that is later than every earlier one, whatever the clocks of the presenter's devices say.
+    pub(super) fn next_round(&self, now_ms: u64) -> u64 {
+        now_ms.max(self.desk.n + 1).max(self.votes.since)
     }
 
     /// Whether the room is being asked a question whose answer hasn't been revealed.
@@ -130,6 +138,10 @@ pub(super) struct Desk {
     #[serde(skip_serializing)]
     pub(super) cue: Option<ProjectorCue>,
     pub(super) ask: Option<Question>,
+    /// The same question for the record. Only the presenter's windows see it, because it has the answer.
+    pub(super) wording: Option<Wording>,
+    /// The answer's explanation, as it was when the question was asked.
+    pub(super) because: Option<Vec<RichText>>,
     /// The counts from before the discussion.
     pub(super) before: Option<Vec<usize>>,
     pub(super) said: Option<PollResult>,
@@ -137,8 +149,6 @@ pub(super) struct Desk {
     pub(super) handover: Option<Handover>,
     /// How many faults a joint run allows; 0 for any number.
     pub(super) faults: u32,
-    /// The counts of the questions that have been asked, oldest first.
-    pub(super) votes: Vec<RecordedVotes>,
     /// What the chosen track makes of each of its lessons, by id.
     pub(super) plan: BTreeMap<String, LessonPlan>,
     /// Whether the projector shows the room's address.
@@ -153,7 +163,7 @@ pub(super) struct Desk {
 
 impl Desk {
     pub(super) fn clear_question(&mut self) {
-        (self.ask, self.before, self.said) = (None, None, None);
+        (self.ask, self.wording, self.because, self.before, self.said) = (None, None, None, None, None);
     }
 
     /// Takes everything off the projector and off the participants' pages.
@@ -196,15 +206,32 @@ pub(super) struct JointRun {
     pub(super) is_over: bool,
 }
 
+/// The counts of the questions that have been asked. `votes.js` keeps them.
+#[derive(Clone, Default, PartialEq, Eq, Deserialize)]
+pub(super) struct Votes {
+    /// The votes of all earlier rounds have been cleared.
+    pub(super) since: u64,
+    /// Oldest first.
+    pub(super) polls: Vec<RecordedVotes>,
+}
+
 /// The counts of one asking of a question.
-#[derive(Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, PartialEq, Eq, Deserialize)]
 pub(super) struct RecordedVotes {
-    pub(super) id: String,
     pub(super) round: u64,
-    pub(super) again: bool,
+    pub(super) wording: Wording,
     pub(super) counts: Vec<usize>,
-    /// When they were last counted, in ms since 1970.
-    pub(super) time: u64,
+}
+
+/// A question as it was asked, in plain text. It stays with its votes, whatever becomes of the lesson.
+#[derive(Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub(super) struct Wording {
+    pub(super) lesson: String,
+    pub(super) question: String,
+    pub(super) again: bool,
+    pub(super) choices: Vec<String>,
+    /// The index of the right choice.
+    pub(super) answer: usize,
 }
 
 #[derive(Clone, PartialEq, Eq, Serialize, Deserialize)]
@@ -226,7 +253,7 @@ pub(super) struct ProjectorCue {
 pub(super) struct Question {
     /// `LESSON/QUESTION`.
     pub(super) id: String,
-    /// Differs each time it is asked, so that earlier answers don't count.
+    /// When it was asked, in ms since 1970. It differs each time, so that earlier answers don't count.
     pub(super) round: u64,
     pub(super) again: bool,
     pub(super) choices: usize,

@@ -10,6 +10,7 @@ use super::joint::Scissors;
 use super::notes::text_of;
 use super::people::{Attendance, People};
 use super::timer::{Timer, unix_time_ms};
+use super::votes::KeptVotes;
 use super::{Confirmation, NO_LAB_MESSAGE, NO_TRACK, Presenter};
 use crate::components::widgets::{aria_bool, target_value};
 
@@ -35,6 +36,10 @@ pub(super) fn DeskPanel(presenter: Presenter, workshops: Option<String>) -> impl
         }
         _ => "",
     });
+    let leaving = move || {
+        (presenter.confirming.get() == Some(Confirmation::LeaveByOtherControl))
+            .then_some("A question is open. Press again to end it without its answer. Its votes are kept.")
+    };
     let tracks = presenter
         .notes
         .read_value()
@@ -53,6 +58,7 @@ pub(super) fn DeskPanel(presenter: Presenter, workshops: Option<String>) -> impl
     view! {
         <section class="desk needs-script" aria-label="Time and tools">
             <p class="desk-alarm" role="alert" data-trouble>{trouble}</p>
+            <p class="desk-alarm" role="alert" data-leaving>{leaving}</p>
             <Attendance presenter/>
             <Timer presenter/>
             <div class="desk-track">
@@ -73,6 +79,7 @@ pub(super) fn DeskPanel(presenter: Presenter, workshops: Option<String>) -> impl
                 "To ask a room questions, open the address that "<code>"cutset serve"</code>" prints for you. "
                 {workshops.map(|address| view! { <a href=address>"For workshops"</a> })}
             </p>
+            <KeptVotes presenter/>
             <People presenter/>
         </section>
     }
@@ -100,16 +107,22 @@ fn NextSection(presenter: Presenter) -> impl IntoView {
         };
         (title, lab, upcoming.first().is_some_and(|next| !is_here(&next.lesson)))
     });
-    let is_confirming = move || presenter.confirming.get() == Some(Confirmation::LeaveQuestion);
+    let is_confirming = move |press| presenter.confirming.get() == Some(press);
+    let doubt = move || {
+        (is_confirming(Confirmation::GoForward) || is_confirming(Confirmation::GoBack))
+            .then_some("A question is open. Leaving ends it without its answer. Its votes are kept.")
+    };
     view! {
         <div class="desk-next" data-next hidden=move || presenter.position.get().is_none()>
             <p>"Next: "<b data-next-section>{move || next.get().0.unwrap_or_else(|| "none, this is the last".to_owned())}</b></p>
             <p>"Next lab: "<span data-next-plate>{move || next.get().1.unwrap_or_else(|| "none".to_owned())}</span></p>
-            <p class="desk-alarm" role="alert" data-doubt>{move || is_confirming().then_some("A question is open. Moving on ends it without its answer.")}</p>
+            <p class="desk-alarm" role="alert" data-doubt>{doubt}</p>
             <div class="group">
-                <DeskButton id="back" on_press=move || presenter.go_back()>"Back"</DeskButton>
+                <DeskButton id="back" on_press=move || presenter.go_back()>
+                    {move || if is_confirming(Confirmation::GoBack) { "Go back anyway" } else { "Back" }}
+                </DeskButton>
                 <DeskButton id="on" on_press=move || presenter.go_forward() attr:disabled=move || presenter.upcoming_section_positions().is_empty()>
-                    {move || if is_confirming() { "Move on anyway" } else if next.read().2 { "Next lesson" } else { "Next section" }}
+                    {move || if is_confirming(Confirmation::GoForward) { "Move on anyway" } else if next.read().2 { "Next lesson" } else { "Next section" }}
                 </DeskButton>
             </div>
             <p class="desk-small"><kbd>"Page Up"</kbd>" "<kbd>"Page Down"</kbd>", or a clicker"</p>
@@ -156,8 +169,10 @@ fn Projector(presenter: Presenter) -> impl IntoView {
         presenter.status.set(format!("Sent {} at {} ms. Everyone keeps their own run too.", lab.name, lab.ms));
     };
     let reset = move || {
-        presenter.status.set(RESETTING_MESSAGE.to_owned());
-        presenter.command_projector(ProjectorCommand::Reset, Desk::clear_shown_content);
+        if presenter.may_end_question(Confirmation::LeaveByOtherControl) {
+            presenter.status.set(RESETTING_MESSAGE.to_owned());
+            presenter.command_projector(ProjectorCommand::Reset, Desk::clear_shown_content);
+        }
     };
     let is_reset = is(|room| {
         room.has_screen && room.desk.cue.as_ref().is_some_and(|cue| cue.act == "reset" && cue.id == room.screen.did)

@@ -33,8 +33,25 @@ const NO_LAB_MESSAGE: &str = "No lab is on the projector. Press Show beside one 
 /// A press that would end something, and so has to be repeated.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Confirmation {
-    LeaveQuestion,
+    /// These three end an open question.
+    GoForward,
+    GoBack,
+    LeaveByOtherControl,
+    ClearVotes,
     CloseRoom,
+}
+
+impl Confirmation {
+    /// Returns the selector of the button that confirms it, unless that is whichever control was pressed first.
+    const fn button_selector(self) -> Option<&'static str> {
+        match self {
+            Self::GoForward => Some("[data-desk=on]"),
+            Self::GoBack => Some("[data-desk=back]"),
+            Self::LeaveByOtherControl => None,
+            Self::ClearVotes => Some("[data-desk=clear-votes]"),
+            Self::CloseRoom => Some("[data-desk=close]"),
+        }
+    }
 }
 
 #[derive(Clone, Copy)]
@@ -67,8 +84,6 @@ impl Presenter {
 
     fn send_desk_update(self, order: Option<ProjectorCommand>, change: impl FnOnce(&mut Desk)) {
         let mut desk = Box::new(self.room.read_untracked().desk.clone());
-        // The change may end a question, and the server then forgets its counts.
-        desk.votes = votes::including_current_question(&self.room.read_untracked());
         change(&mut desk);
         drop(self.send_request(&Request::SetDesk { desk, order }));
     }
@@ -78,6 +93,11 @@ impl Presenter {
         let is_second = self.confirming.get_untracked() == Some(press);
         self.confirming.set((!is_second).then_some(press));
         is_second
+    }
+
+    /// Returns whether a press may take the question off the screens. If that is still open, it takes two.
+    fn may_end_question(self, press: Confirmation) -> bool {
+        !self.room.read_untracked().has_open_question() || self.confirm_on_second_press(press)
     }
 
     /// Returns the id of the chosen track. A course's only track is chosen from the start.

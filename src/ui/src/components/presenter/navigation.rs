@@ -1,5 +1,6 @@
 //! Moving through the notes: with the projector, by links and keys, and by the address.
 
+use core::cell::Cell;
 use core::time::Duration;
 
 use leptos::ev;
@@ -31,13 +32,10 @@ impl Presenter {
             .collect()
     }
 
-    /// Takes the room to the next section. Leaving an open question needs a second press.
+    /// Takes the room to the next section.
     pub(super) fn go_forward(self) {
-        let has_open_question = self.room.read().has_open_question();
-        if let Some(&next) = self
-            .upcoming_section_positions()
-            .first()
-            .filter(|_| !has_open_question || self.confirm_on_second_press(Confirmation::LeaveQuestion))
+        if let Some(&next) = self.upcoming_section_positions().first()
+            && self.may_end_question(Confirmation::GoForward)
         {
             self.take_room_to_section(next, &self.section_address(next));
         }
@@ -52,7 +50,9 @@ impl Presenter {
                 .first()
                 .copied()
         });
-        if let Some(previous) = previous {
+        if let Some(previous) = previous
+            && self.may_end_question(Confirmation::GoBack)
+        {
             self.take_room_to_section(previous, &self.section_address(previous));
         }
     }
@@ -137,6 +137,9 @@ impl Presenter {
             .position(|section| within(&section.element))
             .or(notes.sections.iter().position(|section| within(&section.lesson)))?;
         event.prevent_default();
+        if !self.may_end_question(Confirmation::LeaveByOtherControl) {
+            return None;
+        }
         let has_projector = room.has_screen || (room.is_remote && room.has_room());
         if !has_projector {
             self.open_projector(Some(attribute(&link, "href")));
@@ -167,17 +170,22 @@ pub(super) fn install_navigation(presenter: Presenter) {
         }
         last.unwrap_or_else(|| presenter.follow_url_hash());
     });
+    // Another window may end the question that a first press has warned of.
+    let has_open_question = Memo::new(move |_| presenter.room.read().has_open_question());
+    Effect::watch(move || has_open_question.get(), move |_, _, _| presenter.confirming.set(None), false);
     listen(&window(), ev::hashchange, move |_| presenter.follow_url_hash());
+    let last_pressed = Cell::new(None);
     // Before the pressed control's own handler, which may set both again.
     listen_in_capture(&document(), ev::click, move |event| {
-        let confirms = presenter
-            .confirming
-            .get()
-            .map(|press| if press == Confirmation::CloseRoom { "[data-desk=close]" } else { "[data-desk=on]" });
-        if confirms.is_some_and(|button| closest(&event, button).is_none()) {
+        let pressed = closest(&event, "button, a");
+        let is_repeated = last_pressed.replace(pressed.clone()) == pressed;
+        let confirms = |press: Confirmation| {
+            press.button_selector().map_or(is_repeated, |button| closest(&event, button).is_some())
+        };
+        if presenter.confirming.get().is_some_and(|press| !confirms(press)) {
             presenter.confirming.set(None);
         }
-        if closest(&event, "button, a").is_some() {
+        if pressed.is_some() {
             presenter.status.set(String::new());
         }
         presenter.follow_link(&event);
@@ -189,6 +197,8 @@ pub(super) fn install_navigation(presenter: Presenter) {
             && !event.meta_key()
             && !event.shift_key();
         match &*event.key() {
+            // A key that is held down is no second press.
+            "PageDown" | "PageUp" if event.repeat() && presenter.confirming.get().is_some() => {}
             "PageDown" if is_plain => presenter.go_forward(),
             "PageUp" if is_plain => presenter.go_back(),
             _ => return,

@@ -10,7 +10,6 @@ use web_sys::{Event, ScrollIntoViewOptions, ScrollLogicalPosition};
 
 use super::button::DeskButton;
 use super::client::{Connection, Desk, Request};
-use super::votes::SaveVotes;
 use super::{Confirmation, Presenter};
 use crate::components::widgets::target_value;
 
@@ -64,7 +63,6 @@ pub(super) fn People(presenter: Presenter) -> impl IntoView {
     };
     let close = move |_| {
         if presenter.confirm_on_second_press(Confirmation::CloseRoom) {
-            presenter.update_desk(Desk::clear_question);
             ask_server(Request::CloseRoom, "The server didn’t answer, so the room is still open.");
         }
     };
@@ -78,7 +76,6 @@ pub(super) fn People(presenter: Presenter) -> impl IntoView {
     let crowded = move || room.read().server.crowded.first().cloned();
     view! {
         <div class="desk-people" data-people hidden=move || matches!(room.read().connection, Connection::None | Connection::Refused)>
-            <SaveVotes presenter/>
             <DeskButton id="open" when=move || room.read().connection == Connection::Closed on_press=open>"Open the room"</DeskButton>
             <div data-in-room hidden=move || !room.read().has_room()>
                 <p hidden=move || here.get() != [0; 3]>"A page that was opened before the room needs a reload."</p>

@@ -8,15 +8,17 @@ use viz::dom::page::{attribute, find, find_all, focus_without_scrolling};
 use wasm_bindgen::JsCast;
 use web_sys::{Element, Node};
 
-use super::Presenter;
-use super::client::{Desk, PollResult, ProjectorCommand, Question, RichText, SentRun};
+use super::client::{Desk, PollResult, ProjectorCommand, Question, RichText, SentRun, Wording};
+use super::notes::text_of;
 use super::timer::unix_time_ms;
+use super::{Confirmation, Presenter};
 use crate::components::mounting::{self, after_render, replace_placeholder};
 
 #[derive(Clone, Copy)]
 struct Poll {
     presenter: Presenter,
     element: StoredValue<Element, LocalStorage>,
+    /// The question as the lesson has it now. The room may have been asked an earlier version.
     question: StoredValue<Question>,
     /// The address of its lesson.
     lesson_address: StoredValue<String>,
@@ -88,6 +90,22 @@ impl Poll {
         self.presenter.room.read().current_question().is_some_and(|asked| asked.id == self.question.read_value().id)
     }
 
+    /// Returns the choices and the index of the right one: as the room was asked, or else as the lesson has them.
+    fn options_and_answer(self) -> (Vec<Vec<RichText>>, usize) {
+        let room = self.presenter.room.read();
+        match room.desk.ask.as_ref().zip(room.desk.wording.as_ref()).filter(|_| self.is_asked()) {
+            Some((asked, wording)) => (asked.options.clone(), wording.answer),
+            None => (self.question.get_value().options, self.answer),
+        }
+    }
+
+    /// Whether the lesson's question differs from the one that the room is being asked.
+    fn is_edited(self) -> bool {
+        let (room, own) = (self.presenter.room.read(), self.question.read_value());
+        let has_other_words = room.desk.ask.as_ref().is_some_and(|asked| asked.question != own.question);
+        self.is_asked() && (has_other_words || self.options_and_answer() != (own.options.clone(), self.answer))
+    }
+
     /// Returns the counts that were frozen for the reveal.
     fn frozen_result(self) -> Option<PollResult> {
         self.presenter.room.read().desk.said.clone().filter(|_| self.is_asked())
@@ -102,7 +120,7 @@ impl Poll {
         let room = self.presenter.room.read();
         let (counts, answered) = room.live_counts().filter(|_| self.is_asked()).unwrap_or_default();
         let mut counts = counts.to_vec();
-        counts.resize(self.question.read_value().choices, 0);
+        counts.resize(self.options_and_answer().0.len(), 0);
         (counts, answered)
     }
 
@@ -117,16 +135,31 @@ impl Poll {
     }
 
     fn ask(self) {
+        if !self.presenter.may_end_question(Confirmation::LeaveByOtherControl) {
+            return;
+        }
+        let (element, round) = (self.element.get_value(), self.presenter.room.read().next_round(unix_time_ms()));
+        let lesson = element.closest(".talk").ok().flatten();
+        let wording = Wording {
+            lesson: lesson.map(|lesson| attribute(&lesson, "data-title")).unwrap_or_default(),
+            question: text_of(&element, "[data-question]").unwrap_or_default(),
+            again: false,
+            choices: find_all(&element, "[data-choices] li").iter().filter_map(|it| it.text_content()).collect(),
+            answer: self.answer,
+        };
         self.presenter.update_desk(|desk| {
             desk.clear_shown_content();
-            desk.ask = Some(Question { round: (desk.n / 1_000 + 1) % 1_000_000_000, ..self.question.get_value() });
+            desk.ask = Some(Question { round, ..self.question.get_value() });
+            (desk.wording, desk.because) = (Some(wording), Some(find_rich_text(&element, "[data-because]")));
         });
     }
 
     fn ask_again(self) {
+        let round = self.presenter.room.read().next_round(unix_time_ms());
         self.presenter.update_desk(|desk| {
             desk.before.get_or_insert(self.live_counts().0);
-            desk.ask = desk.ask.take().map(|asked| Question { round: asked.round + 1, again: true, ..asked });
+            desk.ask = desk.ask.take().map(|asked| Question { round, again: true, ..asked });
+            desk.wording = desk.wording.take().map(|wording| Wording { again: true, ..wording });
         });
     }
 
@@ -162,8 +195,8 @@ impl Poll {
                 attribute(&element, "data-plate"),
             );
             if let Some(result) = &mut desk.said {
-                result.answer = Some(self.answer);
-                result.because = find_rich_text(&element, "[data-because]");
+                result.answer = Some(self.options_and_answer().1);
+                result.because = desk.because.clone().unwrap_or_default();
             }
             desk.run = element.get_attribute("data-run").map(|code| SentRun { sent, page, plate, code });
         });
@@ -215,8 +248,17 @@ fn PollControls(poll: Poll) -> impl IntoView {
     };
     let is_open = |poll: Poll| poll.is_asked() && poll.frozen_result().is_none();
     let stop_label = |poll: Poll| if poll.frozen_result().is_some() { "Put the answers away" } else { "Stop asking" };
+    let choices = Memo::new(move |_| poll.options_and_answer());
+    let rows = move || {
+        let (options, right) = choices.get();
+        view! { <Tally options right result=tally.get()/> }
+    };
     view! {
-        <div>{move || view! { <Tally poll result=tally.get()/> }}</div>
+        <p class="desk-alarm" data-edited hidden=move || !poll.is_edited()>
+            "This question has been edited. The room still has it as you asked it, with the choices below. "
+            "To use the new version, stop and ask it again."
+        </p>
+        <div>{rows}</div>
         <div class="poll-do">
             {button("btn", |_| "Ask everyone", |poll| !poll.is_asked() && poll.presenter.room.read().has_room(), Poll::ask)}
             {button("btn is-main", |_| "Play to reveal the answer", is_open, Poll::start_reveal)}
@@ -229,11 +271,10 @@ fn PollControls(poll: Poll) -> impl IntoView {
 
 /// The options, each with a cell for every answer. The cells are hollow until the run has answered.
 #[component]
-fn Tally(poll: Poll, result: PollResult) -> impl IntoView {
+fn Tally(options: Vec<Vec<RichText>>, right: usize, result: PollResult) -> impl IntoView {
     let PollResult { counts, before, answer, .. } = result;
     let most = counts.iter().chain(before.iter().flatten()).copied().fold(1, usize::max);
-    let options = poll.question.get_value().options;
-    let rows = ('a'..='z').zip(&options).enumerate().map(|(nth, (letter, option))| {
+    let rows = ('a'..='z').zip(options).enumerate().map(|(nth, (letter, option))| {
         let count_in = |counts: &Vec<usize>| counts.get(nth).copied().unwrap_or(0);
         let count = count_in(&counts);
         let earlier = before.as_ref().map(count_in).map(|was| {
@@ -242,7 +283,7 @@ fn Tally(poll: Poll, result: PollResult) -> impl IntoView {
         view! {
             <li class:is-so=answer == Some(nth)>
                 <b>{letter.to_string()}</b>
-                <span class="votes-words">{rich_text_view(option)}{(nth == poll.answer).then(|| view! { <small>" the run shows this"</small> })}</span>
+                <span class="votes-words">{rich_text_view(&option)}{(nth == right).then(|| view! { <small>" the run shows this"</small> })}</span>
                 <span class="votes-count">{count}<span class="vh">{if count == 1 { " answer" } else { " answers" }}</span></span>
                 <span class="votes-cells" aria-hidden="true">{(0..count).map(|_| view! { <i></i> }).collect_view()}</span>
                 {earlier}
