@@ -13,6 +13,7 @@ use wasm_bindgen_futures::JsFuture;
 use web_sys::{Request, Response, Url};
 
 const FRAME_HEIGHT_PX: u32 = 640;
+const TEMPORARY_LINK_NOTE: &str = "It stops working when the host’s server stops. To keep the run, save it as a scenario file, which the playground opens. ";
 
 /// A run at one moment, in every form that the sheet offers.
 #[derive(Clone, PartialEq, Eq)]
@@ -75,6 +76,7 @@ impl SharedRun {
         } else {
             "this run".to_owned()
         };
+        let is_on_hosts_server = origin != own_origin || find_in_page("html.has-room").is_some();
         let embed_note = [
             if published.is_some() { "" } else { reachability_note(&frame) },
             if theme.is_empty() {
@@ -89,8 +91,9 @@ impl SharedRun {
             at_ms: snapshot.view.at.0 / 1_000,
             description: format!("It opens {branch} at {}.", state.format_time(snapshot.view.at)),
             link_note: format!(
-                "{}{} characters{}.",
-                if origin == own_origin { "" } else { reachability_note(&link) },
+                "{}{}{} characters{}.",
+                if is_on_hosts_server { reachability_note(&link) } else { "" },
+                if is_on_hosts_server { TEMPORARY_LINK_NOTE } else { "" },
                 link.len(),
                 if link.len() > labs::CHAT_MESSAGE_CHARS_MAX {
                     ", which is too long for some chats. There, send the scenario as a file"
