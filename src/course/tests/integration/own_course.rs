@@ -38,6 +38,15 @@ fn a_title_is_all_that_a_lesson_needs() {
 }
 
 #[test]
+fn the_page_for_workshops_names_no_lesson_that_the_course_lacks() {
+    let page = format!("{:?}", read_alone("Hello.").unwrap().workshops.unwrap().page.body);
+    assert!(page.contains("Start the game"));
+    for (_, title) in STOCK.lessons() {
+        assert!(!page.contains(&title), "{title}");
+    }
+}
+
+#[test]
 fn the_frames_of_stock_pages_keep_the_runs_of_earlier_editions() {
     let course = read_alone("Hello.").unwrap();
     let block = course.home.page.labs().next().unwrap();
