@@ -67,15 +67,15 @@ fn each_stop_of_a_route_links_to_the_next_and_the_last_sums_up() {
 }
 
 #[test]
-fn the_outline_includes_prose_and_questions_but_not_notes_or_answers() {
+fn a_section_of_the_outline_has_its_prose_but_no_notes_questions_or_answers() {
     let course = course();
     let lesson = course.lessons().next().unwrap();
     let items = outline::items(lesson);
     let names: Vec<_> = items.iter().map(|item| (item.link_text(), &*item.anchor)).collect();
     let expected = [("Lesson <one>", "text"), ("Here", "here"), ("Once", "incident"), ("To take away", "to-take-away")];
     assert_eq!(names, expected.map(|(name, anchor)| (name.to_owned(), anchor)));
-    assert!(items[1].html.contains("Client c<sub>1</sub>") && items[1].html.contains("Who leads?"));
-    assert!(!items[1].html.contains("Who?") && !items[1].html.contains("Because"), "{}", items[1].html);
+    assert!(items[1].html.contains("Client c<sub>1</sub>"));
+    assert!(["Who?", "Who leads?", "Because"].iter().all(|text| !items[1].html.contains(text)), "{}", items[1].html);
 }
 
 #[test]

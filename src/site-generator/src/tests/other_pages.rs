@@ -23,7 +23,7 @@ fn the_home_page_offers_routes_and_symptoms() {
     for expected in [
         "Three ways in",
         "href=\"part/one/?route=short#here\">Or take 10 minutes</a>",
-        "Two stops, 10 min.",
+        "Two stops, 10\u{a0}min.",
         "Two lessons, 40 min.",
         "<a class=\"listed\" href=\"part/one/?route=short#here\"><b>1</b> <span>Stop &lt;1.1&gt;</span> <small>5 min",
         "<a href=\"part/two/#here\"><q>It broke</q>",
@@ -157,7 +157,8 @@ fn the_presenter_page_lists_each_section_with_its_notes() {
     let html = page("presenter/index.html");
     let section = concat!(
         r#"<li data-section="incident" data-minutes="3"><h3><a href="../part/one/#incident" target="cutset-room">"#,
-        r#"Once</a></h3><aside class="speaker" role="note"><b>3 min</b>"#,
+        r#"Once</a></h3><aside class="speaker" role="note">"#,
+        "<b>3\u{a0}min</b>",
     );
     assert!(html.contains(section), "{html}");
     assert!(page("part/one/index.html").contains("href=\"../../presenter/#one\" target=\"cutset-presenter\""));
