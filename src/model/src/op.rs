@@ -1,7 +1,7 @@
 //! Client operations on a replicated store, for any protocol.
 
 use serde::{Deserialize, Serialize};
-use sim::{EventId, OpId, ProcessId, Target, Time};
+use sim::{Effect, EventId, OpId, ProcessId, Target, Time};
 
 pub type Key = String;
 pub type StoredValue = String;
@@ -89,6 +89,11 @@ impl Op {
         }
     }
 
+    /// Returns the length of the value in it that can grow during a run: the one that a compare-and-set expects.
+    pub fn payload_bytes(&self) -> usize {
+        if let Self::Cas { expected: Some(value), .. } = self { value.len() } else { 0 }
+    }
+
     /// Returns the key and the mode of a read. `usual` is the mode of reads that don't specify one.
     pub fn read_key_and_mode(&self, usual: ReadMode) -> Option<(&str, ReadMode)> {
         match self {
@@ -167,6 +172,28 @@ pub enum Outcome {
     /// A read returned two or more concurrently written values, in an order that the store chooses. `None` stands for a
     /// delete.
     Siblings(Vec<Option<StoredValue>>),
+}
+
+impl Outcome {
+    /// Returns the length of the values in it.
+    pub fn payload_bytes(&self) -> usize {
+        match self {
+            Self::Value(value) | Self::ConditionFailed(value) => value.as_ref().map_or(0, String::len),
+            Self::Siblings(values) => values.iter().flatten().map(String::len).sum(),
+            Self::Written | Self::Unknown | Self::Refused => 0,
+        }
+    }
+}
+
+/// Implements [`sim::Protocol::payload_bytes`] for the start and the end of an operation. The trace, the history and the
+/// timeline each keep a copy of its values.
+pub fn payload_bytes<Msg, Timer, Write, Note>(effect: &Effect<Msg, Timer, Write, Note, Op, Outcome>) -> usize {
+    const COPIES: usize = 3;
+    match effect {
+        Effect::Invoke { op, .. } => COPIES * op.payload_bytes(),
+        Effect::Complete { outcome, .. } => COPIES * outcome.payload_bytes(),
+        _ => 0,
+    }
 }
 
 /// Subtracts `count` from a stored number; a missing value counts as 0. Returns `None` if the value is too small or not

@@ -138,6 +138,19 @@ pub trait RunQueries {
     /// Tells the reader why the action isn't possible now.
     fn check_action(&self, action: &Action<Op>) -> Result<(), Refusal>;
 
+    /// Returns the scenario, without protocol settings, as it would be after a reader's action at the cursor.
+    fn scenario_with(&self, action: &Action<Op>) -> Scenario;
+
+    /// Returns whether the system has what an action acts on: a network, a disk, a wall clock, or such an operation.
+    /// If not, a run accepts the action, but nothing can come of it.
+    fn responds_to(&self, action: &Action<Op>) -> bool;
+
+    /// Returns the sentence with which a process would turn a request down at once, if it would.
+    fn rejection_of(&self, request: &Action<Op>) -> Option<String>;
+
+    /// Returns whether the run, up to the cursor, has used over half of the memory that its limits allow.
+    fn is_large(&self) -> bool;
+
     /// Returns the events of the reader's actions in an inclusive time range, oldest first.
     fn reader_actions(&self, from: Time, to: Time) -> Vec<EventView>;
 
@@ -232,6 +245,8 @@ pub struct MemoryUsage {
     pub checkpoint_bytes: usize,
     /// The approximate size of the current branch's events, excluding data that they share.
     pub trace_bytes: usize,
+    /// The size of the values in those events, as far as it counts towards [`sim::limits::PAYLOAD_BYTES_MAX`].
+    pub payload_bytes: usize,
     /// The number of events in the current branch. Branches share the events of their common past.
     pub event_count: usize,
 }

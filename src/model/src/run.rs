@@ -157,6 +157,24 @@ impl<C: AnyConfig> Run<C> {
         self.protocol.query_chunk().expect(LOADED).live_settings
     }
 
+    /// Checks that an action is possible at the cursor, and that the scenario stays valid with it, so that a link to the
+    /// run still opens.
+    ///
+    /// # Errors
+    /// Tells the reader why not.
+    pub fn check_action(&self, action: &Action<Op>) -> Result<(), Refusal> {
+        let queries = self.queries().expect(LOADED);
+        queries.check_action(action)?;
+        let scenario = queries.scenario_with(action);
+        // Menus ask about many actions at once, so the whole scenario is checked only if its settings change.
+        let checked = if matches!(action, Action::Set(_) | Action::Revert(_)) {
+            scenario.with_protocol(self.protocol.clone()).validate().map_err(|invalid| invalid.problem)
+        } else {
+            validation::check_added_action(&scenario, &self.protocol.query_chunk().expect(LOADED).vocabulary, action)
+        };
+        checked.map_err(|problem| Refusal(["This can't be done: ", &problem].concat()))
+    }
+
     forward! { RunQueries by queries:
         fn log_cells(&self, node: ProcessId, from: u64, to: u64) -> Vec<LogCell>;
         fn cause_chain(&self, id: EventId) -> Vec<CauseStep>;
@@ -165,7 +183,9 @@ impl<C: AnyConfig> Run<C> {
         fn paced_headline_at(&self, at: Time, slowdown: u64) -> Option<Headline>;
         #[cfg(not(split))] fn memory_usage(&self) -> crate::playback::MemoryUsage;
         #[cfg(not(split))] fn trace_hash(&self) -> u64;
-        fn check_action(&self, action: &Action<Op>) -> Result<(), Refusal>;
+        fn responds_to(&self, action: &Action<Op>) -> bool;
+        fn rejection_of(&self, request: &Action<Op>) -> Option<String>;
+        fn is_large(&self) -> bool;
         fn reader_actions(&self, from: Time, to: Time) -> Vec<EventView>;
         fn first_message_stopped_by(&self, fault: EventId, since: Time) -> Option<EventView>;
         fn describe_action(&self, action: &Action<Op>) -> String;

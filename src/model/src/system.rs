@@ -90,6 +90,10 @@ pub struct Descriptor {
     pub has_kv_clients: bool,
     /// Whether its servers accept [`crate::op::Admin`] commands.
     pub accepts_admin: bool,
+    /// Whether its processes send messages and set timers. If not, cuts, slowdowns and drift change nothing.
+    pub has_messages_and_timers: bool,
+    /// Whether any process reads its wall clock. If not, a jump of that clock changes nothing.
+    pub reads_wall_clock: bool,
     /// Its word for an epoch, such as `term`; empty if it has no epochs.
     pub epoch_word: &'static str,
     /// See [`crate::View::has_leaders`].
@@ -131,6 +135,8 @@ impl Descriptor {
         live_settings: &[],
         has_kv_clients: true,
         accepts_admin: false,
+        has_messages_and_timers: true,
+        reads_wall_clock: false,
         epoch_word: "",
         has_leaders: false,
         replicated_data: ReplicatedData::None,

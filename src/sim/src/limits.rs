@@ -10,6 +10,10 @@ pub const EVENTS_PER_INSTANT_MAX: u32 = 100_000;
 /// event, a trace stays below 150 MB.
 pub const EVENTS_MAX: u32 = 1_000_000;
 
+/// The maximum size of the values that a run's events hold, by [`Protocol::payload_bytes`](crate::Protocol::payload_bytes).
+/// A value that grows is copied into each event that carries it, so the number of events doesn't bound their memory.
+pub const PAYLOAD_BYTES_MAX: u32 = 150_000_000;
+
 /// The maximum number of messages in flight, which also keeps checkpoints small. Normal runs have a few hundred, or
 /// about [`CONGESTION_THRESHOLD`] when a resumed process answers its whole inbox.
 pub const IN_FLIGHT_MAX: u32 = 8_192;
@@ -34,6 +38,8 @@ pub enum Limit {
     TotalEvents,
     /// See [`IN_FLIGHT_MAX`].
     MessagesInFlight,
+    /// See [`PAYLOAD_BYTES_MAX`].
+    PayloadBytes,
 }
 
 impl fmt::Display for Limit {
@@ -42,6 +48,9 @@ impl fmt::Display for Limit {
             Self::EventsPerInstant => write!(f, "more than {EVENTS_PER_INSTANT_MAX} events happen at one moment"),
             Self::TotalEvents => write!(f, "more than {EVENTS_MAX} events have happened"),
             Self::MessagesInFlight => write!(f, "more than {IN_FLIGHT_MAX} messages are in flight at once"),
+            Self::PayloadBytes => {
+                write!(f, "more than {} MB of values have been written and sent", PAYLOAD_BYTES_MAX / 1_000_000)
+            }
         }
     }
 }

@@ -298,6 +298,12 @@ pub trait Protocol: Clone {
         "message"
     }
 
+    /// Estimates the memory that the record of a run needs for an effect's values, if they can grow during the run.
+    /// It decides where a run halts, so it must be the same on every platform: no `size_of`.
+    fn payload_bytes(_effect: &EffectOf<Self::Process>) -> usize {
+        0
+    }
+
     /// Returns the timer with this name in [`Self::TIMERS`].
     fn timer_named(name: &str) -> Option<<Self::Process as Process>::Timer> {
         Self::TIMERS.iter().find(|(candidate, _)| *candidate == name).map(|(_, timer)| *timer)

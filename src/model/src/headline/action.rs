@@ -144,7 +144,9 @@ fn clause<P: Narrate>(ctx: &NarrationContext<'_, P>, group: &[&Event<P>]) -> Opt
         Kind::Reconfigured { .. } => {
             Some(settings(ctx.names, &group.iter().flat_map(|it| changes_of(it)).cloned().collect::<Vec<_>>()))
         }
-        Kind::Cut { sides, links, .. } if group.len() == 1 => cut(ctx.names, ctx.protocol.server_count(), sides, links),
+        Kind::Cut { by, sides, links } if group.len() == 1 => {
+            cut(ctx.names, ctx.protocol.server_count(), *by, sides, links)
+        }
         Kind::Cut { .. } => {
             let links = format!("{} links", group.len());
             Some(Clause { active: format!("cut {links}"), subject: links, predicate: "are cut".to_owned() })
@@ -197,14 +199,28 @@ fn clock(who: &str, change: ClockChange) -> Clause {
     Clause { active, subject: format!("the clock of {who}"), predicate }
 }
 
-/// `cut A and B off`, or `the link between A and M is cut`.
-fn cut(names: &Names, server_count: u8, sides: &[Vec<ProcessId>], links: &[(ProcessId, ProcessId)]) -> Option<Clause> {
+/// `cut A and B off`, or `the link between A and M is cut`. A reader's cut also names the clients that go along.
+fn cut(
+    names: &Names,
+    server_count: u8,
+    by: Initiator,
+    sides: &[Vec<ProcessId>],
+    links: &[(ProcessId, ProcessId)],
+) -> Option<Clause> {
+    let is_cut = |id: ProcessId| links.iter().any(|&(a, b)| a == id || b == id);
+    let members = |side: &[ProcessId]| {
+        let mut members = servers_or_clients(server_count, side);
+        if by == Initiator::Reader && members.len() < side.len() {
+            members.extend(side.iter().filter(|id| id.0 >= server_count && is_cut(**id)));
+        }
+        members
+    };
     let one_way = !links.iter().any(|&(a, b)| links.contains(&(b, a)));
     if let [from, to] = sides
         && (one_way || from.len() + to.len() == 2)
     {
         if from.len() + to.len() > 2 {
-            let (from, to) = (servers_or_clients(server_count, from), servers_or_clients(server_count, to));
+            let (from, to) = (members(from), members(to));
             let (unheard, subject) = (names.join_with_and(&from), names.join_with_and(&to));
             let hear = if to.len() == 1 { "hears" } else { "hear" };
             let active = format!("cut the way from {unheard} to {subject}");
@@ -216,19 +232,21 @@ fn cut(names: &Names, server_count: u8, sides: &[Vec<ProcessId>], links: &[(Proc
     }
     // A server on neither side still reaches both.
     let has_all_servers = count_servers(server_count, sides.iter()) == usize::from(server_count);
-    let mut sides: Vec<Vec<ProcessId>> = sides.iter().map(|side| servers_or_clients(server_count, side)).collect();
-    sides.sort_by_key(Vec::len);
+    let size = |side: &[ProcessId]| servers_or_clients(server_count, side).len();
+    let mut sides: Vec<&[ProcessId]> = sides.iter().map(Vec::as_slice).collect();
+    sides.sort_by_key(|side| size(side));
     let (smallest, rest) = sides.split_first()?;
-    let subject = names.join_with_and(smallest);
+    let cut_off = members(smallest);
+    let subject = names.join_with_and(&cut_off);
     let off = match rest {
-        [other] if has_all_servers && other.len() > smallest.len() => "off".to_owned(),
-        [other] => format!("off from {}", names.join_with_and(other)),
+        [other] if has_all_servers && size(other) > size(smallest) => "off".to_owned(),
+        [other] => format!("off from {}", names.join_with_and(&members(other))),
         _ => {
             let (active, subject) = ("cut the network in pieces".to_owned(), "the network".to_owned());
             return Some(Clause { active, subject, predicate: "is cut into pieces".to_owned() });
         }
     };
-    let are = if smallest.len() == 1 { "is" } else { "are" };
+    let are = if cut_off.len() == 1 { "is" } else { "are" };
     Some(Clause { active: format!("cut {subject} {off}"), subject, predicate: format!("{are} cut {off}") })
 }
 

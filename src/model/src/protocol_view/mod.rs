@@ -110,6 +110,16 @@ pub trait ProtocolView: Describe {
         !matches!(op, Op::Read { .. } | Op::Admin(_))
     }
 
+    /// Returns whether an operation that it supports also makes sense with this key and value.
+    fn understands(&self, op: &Op) -> bool {
+        Self::supports(op)
+    }
+
+    /// Returns whether a server keeps anything on disk. Readers are offered no faults of a disk that it doesn't have.
+    fn has_disk(&self, _id: ProcessId) -> bool {
+        true
+    }
+
     /// Returns an operation's label in the picture and on the timeline: `x = 7`.
     fn op_label(op: &Op) -> String {
         op.to_string()

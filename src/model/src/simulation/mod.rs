@@ -25,7 +25,7 @@ use crate::protocol_view::{
     BackgroundFaults as _, FiguresAndScenes as _, ProtocolView, ReplicatedLog as _, ServerState, kind,
 };
 use crate::record::Record;
-use crate::scenario::Scenario;
+use crate::scenario::{Scenario, Scheduled};
 use crate::system::ReplicatedData;
 use crate::view::scene::{SceneKind, SceneView};
 use crate::view::{
@@ -120,6 +120,12 @@ impl<P: Narrate> Simulation<P> {
             past: self.branch_past(),
             record: self.record(),
         }
+    }
+
+    /// Returns the scenario that gives a timeline this script, which includes the background faults.
+    fn scenario_of_script(&self, all: &[Scheduled]) -> Scenario {
+        let script = if self.has_background_faults { without(all, &self.scenario.script) } else { all.to_vec() };
+        Scenario { script, ..self.scenario.clone() }
     }
 
     fn check_target(&self, action: &Action<Op>) -> Result<(), Refusal> {
@@ -305,8 +311,6 @@ impl<P: Narrate> SeekableRun for Simulation<P> {
     }
 
     fn scenario_without_protocol(&self) -> Scenario {
-        let all = self.timeline.script();
-        let script = if self.has_background_faults { without(all, &self.scenario.script) } else { all.to_vec() };
-        Scenario { script, ..self.scenario.clone() }
+        self.scenario_of_script(self.timeline.script())
     }
 }

@@ -1,6 +1,7 @@
 //! Implements [`RunQueries`] and [`BranchAndCausalityTools`], which playback doesn't need.
 
-use sim::{Action, EventId, EventSet, Initiator, ProcessId, Span, Time};
+use sim::limits::{EVENTS_MAX, PAYLOAD_BYTES_MAX};
+use sim::{Action, ClockChange, EventId, EventSet, Initiator, ProcessId, Span, Target, Time};
 
 use super::{Simulation, entry};
 use crate::chart::{self, Chart, Metrics};
@@ -10,9 +11,10 @@ use crate::past::PastEvents;
 use crate::playback::{BranchAndCausalityTools, BranchDivergence, Refusal, RunQueries, SeekableRun};
 use crate::protocol_view::{AggregatedTraffic as _, FiguresAndScenes as _, LiveSettings as _, ReplicatedLog as _};
 use crate::record::Record;
+use crate::scenario::Scenario;
 use crate::view::{
-    BusinessImpact, CauseStep, Diagram, EventView, Hop, ImpactQuery, LOG_CELLS_PER_QUERY_MAX, LogCell, LogEntryEvents,
-    ServerRequests, View,
+    BusinessImpact, CauseStep, Diagram, EventKind, EventView, Hop, ImpactQuery, LOG_CELLS_PER_QUERY_MAX, LogCell,
+    LogEntryEvents, ServerRequests, View,
 };
 use crate::words;
 
@@ -131,7 +133,9 @@ impl<P: Narrate> RunQueries for Simulation<P> {
     fn memory_usage(&self) -> crate::playback::MemoryUsage {
         let event_count = self.timeline.trace().len();
         let trace_bytes = event_count * size_of::<sim::Event<P>>();
-        crate::playback::MemoryUsage { checkpoint_bytes: self.timeline.checkpoint_bytes(), trace_bytes, event_count }
+        let (checkpoint_bytes, payload_bytes) =
+            (self.timeline.checkpoint_bytes(), self.timeline.frontier_world().payload_bytes());
+        crate::playback::MemoryUsage { checkpoint_bytes, trace_bytes, payload_bytes, event_count }
     }
 
     #[cfg(not(split))]
@@ -156,6 +160,49 @@ impl<P: Narrate> RunQueries for Simulation<P> {
     fn check_action(&self, action: &Action<Op>) -> Result<(), Refusal> {
         self.check_target(action)?;
         self.timeline.check_action(action).map_err(|why| Refusal(words::lazy::refusal(&self.names, &why)))
+    }
+
+    fn scenario_with(&self, action: &Action<Op>) -> Scenario {
+        self.scenario_of_script(&self.timeline.script_with(action.clone()))
+    }
+
+    fn responds_to(&self, action: &Action<Op>) -> bool {
+        let protocol = self.timeline.protocol();
+        match action {
+            Action::Crash(_) | Action::Restart(_) | Action::Pause(_) | Action::Resume(_) => true,
+            Action::Set(_) | Action::Revert(_) | Action::Expire { .. } => true,
+            Action::Request { op, .. } => protocol.understands(op),
+            Action::Wipe(target) | Action::SetFsync { target, .. } | Action::CrashTorn { target, .. } => {
+                !matches!(target, Target::Process(id) if !protocol.has_disk(*id))
+            }
+            Action::SetClock { change: ClockChange::Step(_), .. } => P::DESCRIPTOR.reads_wall_clock,
+            Action::SetClock { change: ClockChange::Drift(_), .. }
+            | Action::Slow { .. }
+            | Action::Partition { .. }
+            | Action::PartitionOneWay { .. }
+            | Action::Isolate(_)
+            | Action::Cut { .. }
+            | Action::Heal { .. }
+            | Action::HealAll
+            | Action::Shape { .. }
+            | Action::DropMessage(_)
+            | Action::DelayMessage { .. }
+            | Action::DuplicateMessage(_) => P::DESCRIPTOR.has_messages_and_timers,
+        }
+    }
+
+    fn rejection_of(&self, request: &Action<Op>) -> Option<String> {
+        self.timeline.preview_action(request.clone()).iter().find_map(|event| match &event.kind {
+            sim::EventKind::Noted(note) if P::note_kind(note) == EventKind::ActionRefused => {
+                Some(P::describe_note(&self.names, event.process?, note) + ".")
+            }
+            _ => None,
+        })
+    }
+
+    fn is_large(&self) -> bool {
+        let world = self.timeline.world();
+        world.event_count() > EVENTS_MAX / 2 || world.payload_bytes() > PAYLOAD_BYTES_MAX as usize / 2
     }
 
     fn reader_actions(&self, from: Time, to: Time) -> Vec<EventView> {

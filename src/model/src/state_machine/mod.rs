@@ -32,6 +32,16 @@ pub enum SnapshotItem {
     Session(ProcessId, Session),
 }
 
+impl SnapshotItem {
+    /// Returns the length of the value in it.
+    pub fn payload_bytes(&self) -> usize {
+        match self {
+            Self::Value(_, value) => value.len(),
+            Self::Session(_, session) => session.outcome.payload_bytes(),
+        }
+    }
+}
+
 /// Whether an operation that was already applied is skipped.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Deduplication {
@@ -135,6 +145,12 @@ impl KvStateMachine {
     /// The clients' latest operations, by client.
     pub fn sessions(&self) -> impl Iterator<Item = (ProcessId, &Session)> {
         self.sessions.iter().map(|(client, session)| (*client, session))
+    }
+
+    /// Returns the length of all values in it, including those of cached outcomes.
+    pub fn payload_bytes(&self) -> usize {
+        let outcomes = self.sessions.values().map(|session| session.outcome.payload_bytes());
+        self.values.values().map(String::len).chain(outcomes).sum()
     }
 
     /// Estimates the size of a clone, which shares nothing.

@@ -56,6 +56,27 @@ pub(crate) fn check(
     live::check(scenario, name, settings, vocabulary.has_kv_clients)
 }
 
+/// Checks a scenario that was valid until it got this action, which its run has accepted and which changes no setting.
+pub(crate) fn check_added_action(
+    scenario: &Scenario,
+    vocabulary: &ScriptVocabulary,
+    action: &Action<Op>,
+) -> CheckResult {
+    let script = &scenario.script;
+    if script.len() > SCRIPT_ACTIONS_MAX {
+        return Err(format!(
+            "a run can hold {SCRIPT_ACTIONS_MAX} actions, and this one is full. Rewind, or start again."
+        ));
+    }
+    let members: usize = script.iter().map(|scheduled| members_of(&scheduled.action)).sum();
+    check_that(
+        members <= SCRIPT_NODE_REFERENCES_MAX,
+        "this run can't hold another partition. Rewind, or start again.",
+    )?;
+    // The run has checked the links.
+    ActionChecker { scenario, vocabulary, linked: Box::new(|_, _| true) }.check(action)
+}
+
 impl ValidationError {
     /// Prefixes the error's path with `outer`.
     pub fn prefix_path(mut self, outer: &str) -> Self {

@@ -21,7 +21,7 @@ mod words;
 use std::sync::Arc;
 
 use model::scenario::ClientConfig;
-use sim::{Context, ProcessId, Protocol};
+use sim::{Context, Effect, EffectOf, ProcessId, Protocol};
 
 use self::client::Browser;
 use self::dependency_cache::{CachedDependency, DependencyCache};
@@ -190,6 +190,16 @@ impl Protocol for App {
 
     fn monitor(&self) -> InvariantMonitor {
         InvariantMonitor::new(self.node_count, self.database_id())
+    }
+
+    fn payload_bytes(effect: &EffectOf<AppProcess>) -> usize {
+        match effect {
+            Effect::Send { msg: Message::Request { op, .. } | Message::Statement { op, .. }, .. } => op.payload_bytes(),
+            Effect::Send { msg: Message::Reply { outcome, .. }, .. } => outcome.payload_bytes(),
+            // The database keeps the outcome for a retry, in memory and in both copies of its disk.
+            Effect::Send { msg: Message::StatementResult { outcome, .. }, .. } => 4 * outcome.payload_bytes(),
+            other => model::op::payload_bytes(other),
+        }
     }
 
     /// A service is linked to the database and its dependencies, a client to its nearby services and its dependencies.

@@ -25,7 +25,7 @@ use std::sync::Arc;
 
 use model::collections::members::Members;
 use model::scenario::ClientConfig;
-use sim::{Context, ProcessId, Protocol};
+use sim::{Context, Effect, EffectOf, ProcessId, Protocol};
 
 use self::client::Client;
 use self::disk::{DiskState, EpochRecord};
@@ -126,6 +126,15 @@ impl Protocol for Backup {
 
     fn monitor(&self) -> InvariantChecker {
         InvariantChecker::new(self.node_count, self.clients.len(), self.config.ack_policy)
+    }
+
+    fn payload_bytes(effect: &EffectOf<BackupProcess>) -> usize {
+        match effect {
+            Effect::Send { msg: Message::ClientRequest { op, .. }, .. }
+            | Effect::Note(Note::AppendsOperation { op, .. }) => op.payload_bytes(),
+            Effect::Send { msg: Message::ClientReply { outcome, .. }, .. } => outcome.payload_bytes(),
+            other => model::op::payload_bytes(other),
+        }
     }
 
     /// Nodes are fully connected; a client is linked only to its nearby servers.

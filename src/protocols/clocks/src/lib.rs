@@ -28,7 +28,7 @@ mod words;
 use std::sync::Arc;
 
 use model::scenario::ClientConfig;
-use sim::{Context, ProcessId, Protocol};
+use sim::{Context, Effect, EffectOf, ProcessId, Protocol};
 
 use self::client::Client;
 use self::disk::ReplicaDisk;
@@ -116,6 +116,18 @@ impl Protocol for Clocks {
 
     fn monitor(&self) -> InvariantChecker {
         InvariantChecker::new(self.process_count(), &self.config)
+    }
+
+    fn payload_bytes(effect: &EffectOf<ClocksProcess>) -> usize {
+        match effect {
+            Effect::Send { msg: Message { body: MessageBody::Request { op, .. }, .. }, .. } => op.payload_bytes(),
+            Effect::Send { msg: Message { body: MessageBody::Reply { outcome, .. }, .. }, .. } => {
+                outcome.payload_bytes()
+            }
+            // All later events share the version. An append leaves it with twice the capacity that it needs.
+            Effect::Note(Note::WriteAccepted { version, .. }) => 2 * version.value.as_ref().map_or(0, String::len),
+            other => model::op::payload_bytes(other),
+        }
     }
 
     /// Replicas are linked to each other, and a client only to the replicas near it.

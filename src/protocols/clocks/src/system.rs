@@ -26,6 +26,7 @@ impl System for Clocks {
         draws_messages_as: |shape| {
             matches!(shape, MessageShape::Entries(_) | MessageShape::Ack | MessageShape::Request)
         },
+        reads_wall_clock: true,
         ..Descriptor::DEFAULT
     };
 

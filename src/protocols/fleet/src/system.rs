@@ -20,6 +20,7 @@ impl System for Fleet {
         legend: &[(NodeMark::ThinRing, "a machine, or something that machines share")],
         keys_with_special_meaning: command::EXAMPLE_KEYS,
         has_kv_clients: false,
+        has_messages_and_timers: false,
         is_plain_store: false,
         has_frequent_crashes: true,
         draws_messages_as: |_| false,

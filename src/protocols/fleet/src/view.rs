@@ -55,6 +55,11 @@ impl ProtocolView for Fleet {
         matches!(op, Op::Put { .. })
     }
 
+    /// A machine's disk only counts its repairs, which no figure depends on.
+    fn has_disk(&self, _id: ProcessId) -> bool {
+        false
+    }
+
     fn note_kind(note: &Note) -> EventKind {
         match note {
             Note::Repaired { .. } => EventKind::OtherProtocolStep,

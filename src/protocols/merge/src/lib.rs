@@ -29,7 +29,7 @@ use std::sync::Arc;
 
 use model::client::Client;
 use model::scenario::ClientConfig;
-use sim::{Context, ProcessId, Protocol};
+use sim::{Context, Effect, EffectOf, ProcessId, Protocol};
 
 use self::disk::{ReplicaDisk, ReplicaDiskWrite};
 use self::invariants::{Invariant, InvariantMonitor, Violation};
@@ -108,6 +108,16 @@ impl Protocol for Merge {
 
     fn monitor(&self) -> InvariantMonitor {
         InvariantMonitor::new(Arc::clone(&self.config))
+    }
+
+    fn payload_bytes(effect: &EffectOf<MergeProcess>) -> usize {
+        match effect {
+            Effect::Send { msg: Message::FullState { state, .. } | Message::AntiEntropy { state, .. }, .. }
+            | Effect::Write(ReplicaDiskWrite { state, .. }) => state.payload_bytes(),
+            Effect::Send { msg: Message::Reply { outcome, .. }, .. } => outcome.payload_bytes(),
+            Effect::Note(Note::StateMerged { first_changed_key: Some((_, Some(value))), .. }) => value.len(),
+            other => model::op::payload_bytes(other),
+        }
     }
 
     /// Replicas are linked to each other, and a client only to the replicas near it.

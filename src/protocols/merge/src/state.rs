@@ -217,6 +217,12 @@ impl CrdtState {
         let rows = self.list_entries.len() + self.registers.len() + self.counts.len();
         size_of::<Self>() + rows * size_of::<LwwRegister>()
     }
+
+    /// Estimates the size of the list, which grows with every item that was ever added.
+    pub fn payload_bytes(&self) -> usize {
+        const ENTRY_BYTES: usize = 56;
+        self.list_entries.len() * ENTRY_BYTES
+    }
 }
 
 fn max_each(mine: &mut Totals, theirs: &Totals) {

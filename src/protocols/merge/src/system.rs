@@ -34,6 +34,7 @@ impl System for Merge {
         keys_with_special_meaning: command::EXAMPLE_KEYS,
         is_plain_store: false,
         draws_messages_as: |shape| matches!(shape, MessageShape::Ack | MessageShape::Request),
+        reads_wall_clock: true,
         ..Descriptor::DEFAULT
     };
 

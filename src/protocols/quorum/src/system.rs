@@ -28,6 +28,7 @@ impl System for Quorum {
         ],
         replicated_data: ReplicatedData::Values,
         draws_messages_as: |shape| *shape != MessageShape::PeerRefusal,
+        reads_wall_clock: true,
         ..Descriptor::DEFAULT
     };
 

@@ -25,7 +25,8 @@ use std::sync::Arc;
 use model::client::Client;
 use model::op::{Admin, Op};
 use model::scenario::ClientConfig;
-use sim::{ActionError, Context, ProcessId, Protocol, Target};
+use model::state_machine::SnapshotItem;
+use sim::{ActionError, Context, Effect, EffectOf, ProcessId, Protocol, Target};
 
 use self::invariants::InvariantChecker;
 use self::note::VoteRefusalReason;
@@ -109,6 +110,18 @@ impl Protocol for Raft {
 
     fn monitor(&self) -> InvariantChecker {
         InvariantChecker::new(self.server_count, self.clients.len())
+    }
+
+    fn payload_bytes(effect: &EffectOf<RaftProcess>) -> usize {
+        match effect {
+            Effect::Send { msg: Message::ClientRequest { op, .. }, .. } => op.payload_bytes(),
+            Effect::Send { msg: Message::ClientReply { outcome, .. }, .. } => outcome.payload_bytes(),
+            Effect::Send { msg: Message::InstallSnapshot { chunk, .. }, .. } => {
+                chunk.items.iter().map(SnapshotItem::payload_bytes).sum()
+            }
+            Effect::Write(DiskWrite::Snapshot(snapshot)) => snapshot.state_machine.payload_bytes(),
+            other => model::op::payload_bytes(other),
+        }
     }
 
     /// Servers are linked to each other; a client is linked only to its nearby servers.

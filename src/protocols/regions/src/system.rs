@@ -69,6 +69,7 @@ impl System for Regions {
         is_plain_store: false,
         replicated_data: ReplicatedData::Values,
         draws_messages_as: |_| true,
+        reads_wall_clock: true,
         ..Descriptor::DEFAULT
     };
 

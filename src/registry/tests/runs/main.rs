@@ -5,6 +5,7 @@ mod coverage;
 mod dials;
 mod entries;
 mod every_protocol;
+mod fault_effects;
 mod golden;
 mod headline;
 mod liveness;

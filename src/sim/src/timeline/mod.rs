@@ -9,6 +9,7 @@ mod checkpoints;
 
 use crate::action::{Action, Initiator, Scheduled, sort_script};
 use crate::error::ActionError;
+use crate::event::Event;
 use crate::id::EventId;
 use crate::network::Network;
 use crate::process::{OpOf, Protocol};
@@ -184,6 +185,22 @@ impl<P: Protocol> Timeline<P> {
         trace
     }
 
+    /// Returns the events that a reader's action at the cursor would cause at once, without applying it.
+    pub fn preview_action(&self, action: Action<OpOf<P>>) -> Vec<Event<P>> {
+        let mut world = self.world().clone();
+        let past = world.event_count() as usize;
+        let mut trace = self.trace().prefix(past);
+        world.apply_action(&self.setup, &mut trace, &Scheduled { at: self.now(), by: Initiator::Reader, action });
+        trace.since(past).cloned().collect()
+    }
+
+    /// Returns the script that the run would have after a reader's action at the cursor.
+    pub fn script_with(&self, action: Action<OpOf<P>>) -> Vec<Scheduled<OpOf<P>>> {
+        let mut script = self.past_world.as_ref().map_or_else(|| self.script().to_vec(), |it| self.script_of_fork(it));
+        script.insert(self.world().script_position(), Scheduled { at: self.now(), by: Initiator::Reader, action });
+        script
+    }
+
     /// Checks whether [`Self::apply_action`] would accept an action at the cursor.
     ///
     /// # Errors
@@ -237,19 +254,23 @@ impl<P: Protocol> Timeline<P> {
         &self.branches[self.current]
     }
 
+    /// Returns the actions that a past world of the current branch has applied, and then the initial script's later ones.
+    fn script_of_fork(&self, world: &World<P>) -> Vec<Scheduled<OpOf<P>>> {
+        let upcoming = self.script.iter().filter(|scheduled| scheduled.at > world.now());
+        self.script()[..world.script_position()].iter().chain(upcoming).cloned().collect()
+    }
+
     /// Creates a branch at the cursor and switches to it.
     fn fork(&mut self) {
         let frontier_world = self.past_world.take().expect("the cursor is before the frontier");
         let parent = &self.branches[self.current];
         let forked_at = frontier_world.now();
         let events = frontier_world.event_count();
-        let applied = &parent.script[..frontier_world.script_position()];
-        let upcoming = self.script.iter().filter(|scheduled| scheduled.at > forked_at);
         let branch = Branch {
             name: None,
             parent: self.current,
             forked_at,
-            script: applied.iter().chain(upcoming).cloned().collect(),
+            script: self.script_of_fork(&frontier_world),
             trace: parent.trace.prefix(events as usize),
             next_checkpoint: events.saturating_add(self.checkpoints.interval(frontier_world.bytes())),
             frontier_world,

@@ -18,7 +18,7 @@ use crate::trace::Trace;
 
 impl<P: Protocol> World<P> {
     /// Applies an action, or records the reason why it was refused.
-    pub(super) fn apply_action(&mut self, setup: &Setup<P>, trace: &mut Trace<P>, scheduled: &Scheduled<OpOf<P>>) {
+    pub(crate) fn apply_action(&mut self, setup: &Setup<P>, trace: &mut Trace<P>, scheduled: &Scheduled<OpOf<P>>) {
         let by = scheduled.by;
         let resolved = match self.resolve(setup, &scheduled.action) {
             Ok(resolved) => resolved,

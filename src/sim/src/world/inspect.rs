@@ -150,4 +150,9 @@ impl<P: Protocol> World<P> {
     pub fn event_count(&self) -> u32 {
         self.event_count
     }
+
+    /// Returns the sum of [`Protocol::payload_bytes`] so far.
+    pub fn payload_bytes(&self) -> usize {
+        self.payload_bytes
+    }
 }

@@ -28,7 +28,7 @@ use crate::error::ActionError;
 use crate::event::{Event, EventKind, EventKindOf};
 use crate::id::{EventId, ProcessId};
 use crate::in_flight::InFlightMessages;
-use crate::limits::{EVENTS_MAX, EVENTS_PER_INSTANT_MAX, IN_FLIGHT_MAX, Limit, PROCESSES_MAX};
+use crate::limits::{EVENTS_MAX, EVENTS_PER_INSTANT_MAX, IN_FLIGHT_MAX, Limit, PAYLOAD_BYTES_MAX, PROCESSES_MAX};
 use crate::links::Links;
 use crate::network::Network;
 use crate::process::{EffectOf, Monitor, MsgOf, OpOf, Protocol};
@@ -68,6 +68,7 @@ pub struct World<P: Protocol> {
     event_count: u32,
     events_this_instant: u32,
     message_count: u32,
+    payload_bytes: usize,
     /// The time of the latest injected duplicate, and the number injected in that instant, which keys their latencies.
     last_duplicate_at: Time,
     duplicate_count: u32,
@@ -103,6 +104,7 @@ impl<P: Protocol> World<P> {
             event_count: 0,
             events_this_instant: 0,
             message_count: 0,
+            payload_bytes: 0,
             last_duplicate_at: Time::ZERO,
             duplicate_count: 0,
             effects: Vec::new(),
@@ -193,6 +195,8 @@ impl<P: Protocol> World<P> {
             Some(Limit::TotalEvents)
         } else if self.in_flight.count() > IN_FLIGHT_MAX {
             Some(Limit::MessagesInFlight)
+        } else if self.payload_bytes > PAYLOAD_BYTES_MAX as usize {
+            Some(Limit::PayloadBytes)
         } else {
             None
         }

@@ -81,6 +81,10 @@ impl<P: Protocol> World<P> {
         effect: EffectOf<P::Process>,
     ) {
         let slot = &mut self.slots[process.index()];
+        // Writes aren't in the trace, but they pile up while fsync lies.
+        if slot.is_fsync_lying || !matches!(effect, Effect::Write(_)) {
+            self.payload_bytes += P::payload_bytes(&effect);
+        }
         match effect {
             Effect::Send { to, msg } => self.send(setup, trace, process, to, root, msg),
             Effect::SetTimer { timer, after } => self.set_timer(process, timer, after, root),

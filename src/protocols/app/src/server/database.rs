@@ -152,6 +152,7 @@ impl RoleHandler<AppProcess> for Database {
 
     fn bytes(&self) -> usize {
         let text: usize = self.current_values.iter().map(|(key, value)| key.len() + value.len()).sum();
+        let text = text + self.outcomes.values().map(Outcome::payload_bytes).sum::<usize>();
         let lists = self.current_values.len() * size_of::<(String, String)>()
             + self.outcomes.len() * size_of::<(IdempotencyKey, Outcome)>()
             + self.pending_statements.len() * size_of::<PendingStatement>();

@@ -84,6 +84,10 @@ impl ProtocolView for App {
         MessageDisplay { shape, kind: Self::message_kind(message), epoch: 0, label, fields: state::fields(message) }
     }
 
+    fn has_disk(&self, id: ProcessId) -> bool {
+        self.role_of(id) != NodeRole::Dependency
+    }
+
     fn note_kind(note: &Note) -> EventKind {
         match note {
             Note::Booted { .. } | Note::DependencyTimesOut { .. } | Note::DependencyRecovers { .. } => {

@@ -101,6 +101,10 @@ impl ProtocolView for Commit {
         MessageDisplay { shape, kind: Self::message_kind(message), epoch: 0, label: String::new(), fields: Vec::new() }
     }
 
+    fn understands(&self, op: &Op) -> bool {
+        Command::decode(op).is_some()
+    }
+
     fn note_kind(note: &Note) -> EventKind {
         match note {
             Note::RoleChanged(..) => EventKind::RoleChange,

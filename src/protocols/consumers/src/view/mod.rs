@@ -106,6 +106,10 @@ impl ProtocolView for Consumers {
         MessageDisplay { shape, kind: Self::message_kind(message), epoch: 0, label: String::new(), fields }
     }
 
+    fn has_disk(&self, id: ProcessId) -> bool {
+        id == self.layout.broker() || id == self.layout.warehouse()
+    }
+
     fn note_kind(note: &Note) -> EventKind {
         match note {
             Note::Appended { .. } | Note::OffsetsCommitted { .. } | Note::Shipped { .. } => EventKind::Commit,

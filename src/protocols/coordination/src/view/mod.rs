@@ -88,6 +88,10 @@ impl ProtocolView for Coordination {
         MessageDisplay { shape, kind: Self::message_kind(message), epoch: 0, label: String::new(), fields: Vec::new() }
     }
 
+    fn has_disk(&self, id: ProcessId) -> bool {
+        !matches!(self.layout.role_of(id), Role::Cashier(_))
+    }
+
     fn note_kind(note: &Note) -> EventKind {
         match note {
             Note::RaftRoleChanged(..) | Note::ExpiringSession { .. } | Note::LockAcquired(_) | Note::SessionExpired => {

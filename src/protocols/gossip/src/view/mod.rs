@@ -69,6 +69,10 @@ impl ProtocolView for Gossip {
         MessageDisplay { shape, kind: Self::message_kind(packet), epoch: 0, label: String::new(), fields: Vec::new() }
     }
 
+    fn has_disk(&self, _id: ProcessId) -> bool {
+        false
+    }
+
     fn note_kind(note: &Note) -> EventKind {
         match note {
             Note::DeclaresDead { .. } | Note::Refutes { .. } | Note::Reconnected(_) => EventKind::Commit,

@@ -109,6 +109,10 @@ impl ProtocolView for Load {
         }
     }
 
+    fn has_disk(&self, id: ProcessId) -> bool {
+        !self.is_control(id)
+    }
+
     fn note_kind(note: &Note) -> EventKind {
         match note {
             Note::QueueFull { .. } | Note::QueueDrained { .. } => EventKind::RoleChange,

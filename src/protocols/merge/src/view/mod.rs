@@ -63,6 +63,10 @@ impl ProtocolView for Merge {
         MessageDisplay { shape, kind: Self::message_kind(message), epoch: 0, label, fields: Vec::new() }
     }
 
+    fn understands(&self, op: &model::Op) -> bool {
+        matches!(op, model::Op::Get { .. }) || crate::state::Update::decode(op, &self.replica_names).is_some()
+    }
+
     fn note_kind(note: &Note) -> EventKind {
         match note {
             Note::UpdateApplied(_) | Note::StateMerged { first_changed_key: Some(_), .. } => EventKind::Commit,

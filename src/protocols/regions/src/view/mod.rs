@@ -14,7 +14,9 @@ use sim::{Latency, ProcessId, Protocol as _, Span, World};
 
 use crate::entry::EntryId;
 use crate::key::{DataType, Key, LIKES, PROFILE, STOCK};
+use crate::server::serve::effect;
 use crate::store::RegisterWrite;
+use crate::store::Store;
 use crate::{DiskState, Message, Note, PartitionPolicy, Regions, RegionsProcess, Timer};
 
 /// The bit position of the stream number in a packed entry id (see [`ReplicatedLog::slot_at`]).
@@ -74,6 +76,10 @@ impl ProtocolView for Regions {
         };
         let (kind, fields) = (Self::message_kind(message), state::fields(message));
         MessageDisplay { shape, kind, epoch: 0, label: label.unwrap_or_default(), fields }
+    }
+
+    fn understands(&self, op: &model::Op) -> bool {
+        Self::supports(op) && (!op.is_write() || effect(op, &Store::default()).is_some())
     }
 
     fn note_kind(note: &Note) -> EventKind {
