@@ -50,8 +50,8 @@ describe('the clients of the home page', () => {
     const { plate } = await open(t, { viewport: wide });
     const listed = (wanted) => until(wanted, () => plate.root.locator('.sides-list').textContent(), (text) => text.replace(/\s+/g, ' ').trim() === wanted);
     await plate.keys('x', '1', '2');
-    await listed('Side 1 A B c1 The rest C D E c2');
-    await plate.keys('7');
+    await listed('Side 1 A B The rest C D E c1 c2');
+    await plate.keys('6', '7');
     await listed('Side 1 A B c1 c2 The rest C D E');
     await plate.keys('Enter');
     await cuts(plate, ['A', 'B', 'c1', 'c2'], [...'CDE']);

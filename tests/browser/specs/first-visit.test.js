@@ -41,7 +41,7 @@ describe('a visitor', () => {
       assert.deepEqual(await findings(page, '.hero'), []);
       await invitation(page)[options.hasTouch ? 'tap' : 'click']();
       assert.deepEqual(await cutLinks(plate), ACROSS);
-      assert.match(await plate.now().innerText(), /^You cut off A and B\./);
+      assert.match(await plate.now().innerText(), /^You cut off A, B and a client\./);
       assert.ok(await plate.now().evaluate(isInSight));
       assert.ok(
         await plate.now().evaluate((line) => line.scrollHeight <= line.clientHeight + 2),

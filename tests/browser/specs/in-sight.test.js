@@ -38,7 +38,11 @@ for (const [by, options, press] of [['touch', phone, 'tap'], ['mouse', laptop, '
     await plate.press('first-cut');
     const menu = plate.root.locator('.chosen');
     for (const [name, close] of Object.entries({
-      A: () => plate.node('A')[press](),
+      A: async () => {
+        const opened = Date.now();
+        await until('a second tap not to be a double tap', Date.now, (now) => now > opened + 500);
+        await plate.node('A')[press]();
+      },
       E: () => plate.keys('Escape'),
       C: () => plate.button('dismiss')[press](),
       B: () => plate.button('crash')[press](),

@@ -40,7 +40,7 @@ describe('the playground', () => {
   });
 
   test('a node that is dragged away gets slower links, and the lesson block is the same run as the page\'s', async () => {
-    await play.node('A').dblclick();
+    await play.to('A', 'crash');
     await play.drag('D', [170, 0]);
     const delays = await play.delays();
     assert.ok(delays[0] > 50, JSON.stringify(delays));

@@ -18,7 +18,7 @@ use self::arrangement::point_on_bent_line;
 pub(crate) use self::arrangement::{Arrangement, ProcessArea, Route};
 use self::detour::Detour;
 pub use self::partition::{centre_of, connected_components};
-use self::partition::{cut_lines, place_side_labels, separating_line};
+use self::partition::{cut_lines, place_side_labels};
 use self::ring::{ClientLayout, fitted_radius, place_clients, place_crowd, place_nodes_on_ring};
 pub use self::rows::SERVERS_CUT_OFF;
 pub(crate) use self::rows::{RowLayout, TWO_LINE_HEADER};
@@ -486,14 +486,6 @@ impl Layout {
             }
             _ => (from, to),
         }
-    }
-
-    /// Returns the straight line that separates these servers from the others, if there is one.
-    pub(crate) fn dividing_line(&self, side: &[ProcessId]) -> Option<(Point, Point)> {
-        if self.rows.is_some() {
-            return rows::dividing_line(self, side);
-        }
-        separating_line(&self.positions[..self.label_sides.len()], side, &[], self.viewport, self.ring_radius)
     }
 }
 

@@ -328,16 +328,3 @@ fn place_clients(view: &View, servers: &[Point], groups: &[Vec<ProcessId>], span
     };
     homes.iter().enumerate().map(place).collect()
 }
-
-/// Returns the horizontal line between these servers and the others, if their rows are together at one end.
-pub(super) fn dividing_line(layout: &Layout, side: &[ProcessId]) -> Option<(Point, Point)> {
-    let extent = |is_member: bool| {
-        let rows =
-            (0..=u8::MAX).map(ProcessId).take(layout.label_sides.len()).filter(|id| side.contains(id) == is_member);
-        rows.map(|id| layout.position(id).y).fold((f32::MAX, f32::MIN), |(top, low), y| (top.min(y), low.max(y)))
-    };
-    let (one, other) = (extent(true), extent(false));
-    let (above, below) = if one.0 < other.0 { (one, other) } else { (other, one) };
-    let y = above.1.midpoint(below.0);
-    (above.1 < below.0).then(|| (point(0.0, y), point(layout.viewport.size().0, y)))
-}

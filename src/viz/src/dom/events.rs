@@ -11,19 +11,30 @@ use web_sys::{Element, Event, EventTarget, HtmlElement};
 pub struct Listener {
     target: EventTarget,
     kind: &'static str,
+    captures: bool,
     closure: Closure<dyn Fn(Event)>,
 }
 
 impl Listener {
     /// Calls `handle` for each event of a kind.
     pub fn new(target: &EventTarget, kind: &'static str, handle: impl Fn(Event) + 'static) -> Self {
-        Self::from_boxed_handler(target, kind, Box::new(handle))
+        Self::from_boxed_handler(target, kind, false, Box::new(handle))
     }
 
-    fn from_boxed_handler(target: &EventTarget, kind: &'static str, handle: Box<dyn Fn(Event)>) -> Self {
+    /// Like [`Self::new`], but in the capture phase: before the listeners of the target's descendants.
+    pub(crate) fn capturing(target: &EventTarget, kind: &'static str, handle: impl Fn(Event) + 'static) -> Self {
+        Self::from_boxed_handler(target, kind, true, Box::new(handle))
+    }
+
+    fn from_boxed_handler(
+        target: &EventTarget,
+        kind: &'static str,
+        captures: bool,
+        handle: Box<dyn Fn(Event)>,
+    ) -> Self {
         let closure = Closure::wrap(handle);
-        let _ = target.add_event_listener_with_callback(kind, closure.as_ref().unchecked_ref());
-        Self { target: target.clone(), kind, closure }
+        let _ = target.add_event_listener_with_callback_and_bool(kind, closure.as_ref().unchecked_ref(), captures);
+        Self { target: target.clone(), kind, captures, closure }
     }
 
     /// Listens for as long as the page lives.
@@ -35,7 +46,7 @@ impl Listener {
 impl Drop for Listener {
     fn drop(&mut self) {
         let callback = self.closure.as_ref().unchecked_ref();
-        let _ = self.target.remove_event_listener_with_callback(self.kind, callback);
+        let _ = self.target.remove_event_listener_with_callback_and_bool(self.kind, callback, self.captures);
     }
 }
 

@@ -112,8 +112,8 @@ pub enum ToolCommand {
     RemoveScripted(Time),
     /// Opens or closes the picker for the sides of a cut.
     ToggleSidePicker {
-        /// Whether the reader will type the machines' letters, and so gets a hint.
-        picks_by_letters: bool,
+        /// Whether the reader will type the machines' names, and so gets a prompt.
+        picks_by_name: bool,
     },
     /// Adds a process to the side that is being picked, or takes it out.
     ToggleSide(ProcessId),
@@ -301,7 +301,7 @@ impl Command {
             "write" => Tool::Write.into(),
             "read" => Tool::Read.into(),
             "take-out" => Tool::RemoveScripted(time("data-us")?).into(),
-            "cut" => Tool::ToggleSidePicker { picks_by_letters: false }.into(),
+            "cut" => Tool::ToggleSidePicker { picks_by_name: false }.into(),
             "side" => Tool::ToggleSide(process()?).into(),
             "another-side" => Tool::AddSide.into(),
             "way" => Tool::SetCutDirection(text("data-way")?.parse().ok()?).into(),

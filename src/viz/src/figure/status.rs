@@ -32,6 +32,9 @@ pub(crate) fn render_status_line(state: &LabState) -> Markup {
     if !notice.is_empty() && notice != PASSED_NOTICE {
         return html! { (state.in_lesson_terms(&notice, &names)) };
     }
+    if let Some(limit_notice) = state.limit_notice() {
+        return html! { (limit_notice) };
+    }
     if !state.playback.playing.get()
         && let Some(verdict) = render_failure_verdict(state)
     {

@@ -1,8 +1,38 @@
 //! A setting's value as a reader sees and types it.
 
-use model::settings::Dial;
+use model::dials;
 use model::settings::text::format_percent_number;
+use model::settings::{Dial, Setting};
+use model::words::join_with_and;
+use registry::Scenario;
 use sim::Span;
+
+/// Returns why a setting can't have a value with the scenario's other settings, if it can't.
+pub fn refusal_of_value(scenario: &Scenario, key: &str, value: &str) -> Option<String> {
+    dials::set(&mut scenario.clone(), key, value).err().map(|refusal| refusal.0)
+}
+
+/// Returns the other values of a switch or a choice that the scenario refuses, each with the reason.
+pub fn refused_choices(scenario: &Scenario, setting: &Setting) -> Vec<(&'static str, String)> {
+    let others = match &setting.dial {
+        Dial::Toggle(is_on) => vec![if *is_on { "false" } else { "true" }],
+        Dial::Choice { selected_index, options } => {
+            options.iter().copied().filter(|option| *option != options[*selected_index]).collect()
+        }
+        _ => Vec::new(),
+    };
+    others.into_iter().filter_map(|value| Some((value, refusal_of_value(scenario, &setting.key, value)?))).collect()
+}
+
+/// Says in a sentence or two why those values aren't offered.
+pub fn describe_refused_choices(dial: &Dial, refused: &[(&str, String)]) -> Option<String> {
+    let (_, why) = refused.first()?;
+    let values: Vec<_> = refused.iter().map(|(value, _)| ["“", &value.replace('_', " "), "”"].concat()).collect();
+    Some(match dial {
+        Dial::Toggle(_) => format!("{why}."),
+        _ => format!("Not available: {}. {why}.", join_with_and(&values)),
+    })
+}
 
 /// Returns the unit of a number that is typed without one.
 pub const fn default_unit(dial: &Dial) -> &'static str {

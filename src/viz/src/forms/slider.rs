@@ -1,17 +1,44 @@
 //! The stops of a setting's slider: round values around the one that it has, so that a reader drags and nothing has to be
 //! typed.
 
-use model::settings::Dial;
 use model::settings::text::format_percent_number;
+use model::settings::{Dial, Setting};
+use registry::Scenario;
 use sim::{Share, Span};
 
+use super::setting::refusal_of_value;
+
+/// The stop that switches a setting off. It comes first.
+const NEVER: &str = "never";
 /// How far the slider reaches: so many times less and more than the value.
 const RANGE_FACTOR: u64 = 25;
 /// The shares that a slider offers, in parts of a million.
 const SHARE_STOPS_PPM: [u32; 8] = [0, 10_000, 20_000, 50_000, 100_000, 200_000, 500_000, 1_000_000];
 
+/// Returns the stops of a setting's slider that the scenario accepts, and the place of the present one.
+pub fn accepted_stops(scenario: &Scenario, setting: &Setting) -> Option<(Vec<String>, usize)> {
+    let (mut stops, mut current) = stops_and_current_index(&setting.dial, setting.key.ends_with(".write_every"))?;
+    let is_refused = |stop: &String| refusal_of_value(scenario, &setting.key, stop).is_some();
+    // Other settings can only narrow a range, and trying a value is slow, so the stops in its middle aren't tried.
+    while stops.len() > current + 1 && stops.last().is_some_and(is_refused) {
+        stops.pop();
+    }
+    let mut lowest = 0;
+    while lowest < current {
+        if is_refused(&stops[lowest]) {
+            stops.remove(lowest);
+            current -= 1;
+        } else if stops[lowest] == NEVER {
+            lowest += 1;
+        } else {
+            break;
+        }
+    }
+    Some((stops, current))
+}
+
 /// The values in order, as settings take them, and the place of the present one. None where nothing can be more or less.
-pub fn stops_and_current_index(dial: &Dial, never: bool) -> Option<(Vec<String>, usize)> {
+fn stops_and_current_index(dial: &Dial, never: bool) -> Option<(Vec<String>, usize)> {
     let (mut values, at) = match dial {
         Dial::Duration { value, min, max } => {
             let around = value.map_or(400_000, |span| span.0);
@@ -49,7 +76,7 @@ pub fn stops_and_current_index(dial: &Dial, never: bool) -> Option<(Vec<String>,
         Dial::Toggle(_) | Dial::Choice { .. } => return None,
     };
     if never || at.is_none() {
-        values.insert(0, "never".to_owned());
+        values.insert(0, NEVER.to_owned());
         return Some((values, at.map_or(0, |at| at + 1)));
     }
     Some((values, at.unwrap_or(0)))

@@ -1,7 +1,9 @@
 //! The ways to cut and heal links: by a stroke, by a press on a link, and by a button.
 
-use model::view::CutView;
+use model::scenario::SCRIPT_ACTIONS_MAX;
+use model::words::join_with_and;
 use pictures::layout::Layout;
+use pictures::sides::clients_cut_off;
 use pictures::stage::layout_of;
 use pictures::stroke::{Stroke, StrokeCut, is_mesh, plan_cut};
 use reactive_graph::prelude::*;
@@ -32,6 +34,31 @@ impl LabState {
             }
         };
         self.feedback.notice.set(refusal.to_owned());
+    }
+
+    /// Says what letting go of a stroke would do. Not all links of a client are drawn, so it names the clients.
+    pub(crate) fn describe_planned_cut(&self, cut: &StrokeCut<'_>) -> String {
+        let links = match cut.links.len() {
+            0 => String::new(),
+            1 => "Let go to cut this link, or drag back to cancel.".to_owned(),
+            n => ["Let go to cut these ", &n.to_string(), " links, or drag back to cancel."].concat(),
+        };
+        match cut.sides.as_ref().and_then(|sides| self.describe_clients_cut_off(sides)) {
+            Some(clients) => [&links, " ", &clients].concat(),
+            None => links,
+        }
+    }
+
+    /// Names the clients that a partition would cut off along with the smaller group of servers, if there are any.
+    pub fn describe_clients_cut_off(&self, sides: &[Vec<ProcessId>]) -> Option<String> {
+        const NAMED_MAX: usize = 4;
+        let snapshot = self.snapshot.get_untracked();
+        let clients = match &clients_cut_off(&snapshot.view, sides)[..] {
+            [] => return None,
+            names if names.len() > NAMED_MAX => names.len().to_string() + " clients",
+            names => join_with_and(names),
+        };
+        Some(["This also cuts off ", &clients, "."].concat())
     }
 
     /// Cuts or heals a link of the picture.
@@ -75,11 +102,24 @@ impl LabState {
         });
     }
 
-    /// Heals the links of the last cut.
+    /// Heals the links of the last cut, unless that takes more actions than the run can hold.
     pub(crate) fn heal_last_cut(&self) {
-        let last: Option<CutView> = self.snapshot.with_untracked(|s| s.view.cuts.last().cloned());
-        for (from, to) in last.into_iter().flat_map(|c| c.links) {
-            self.apply_action(Action::Heal { from: from.into(), to: to.into(), both_ways: false });
+        let snapshot = self.snapshot.get_untracked();
+        let [_, .., last] = &snapshot.view.cuts[..] else {
+            self.apply_action(Action::HealAll);
+            return;
+        };
+        let heal = |&(from, to): &(ProcessId, ProcessId)| {
+            let both_ways = last.links.contains(&(to, from));
+            (from < to || !both_ways).then(|| Action::Heal { from: from.into(), to: to.into(), both_ways })
+        };
+        let heals: Vec<_> = last.links.iter().filter_map(heal).collect();
+        if self.with_script(<[_]>::len) + heals.len() > SCRIPT_ACTIONS_MAX {
+            let why = "This run can’t hold an action for each link of that cut. Heal all links at once instead.";
+            return self.feedback.notice.set(why.to_owned());
+        }
+        for heal in heals {
+            self.apply_action(heal);
         }
     }
 

@@ -10,7 +10,7 @@ use model::view::{LOSS_DISPLAY_TIME, Status};
 use pictures::snapshot::{Selection, Snapshot, SnapshotRequest};
 use reactive_graph::prelude::*;
 use registry::{Run, Scenario};
-use sim::{Action, Initiator, ProcessId, Span, Time};
+use sim::{Action, Initiator, Limit, ProcessId, Span, Time};
 
 use super::attempt::{ChallengeAttempt, without_reader_actions};
 use super::counterfactual::have_same_actions;
@@ -89,8 +89,19 @@ impl LabState {
         self.scenario_changed.notify();
     }
 
+    /// Returns the limit that has stopped the run, if the cursor is where it did.
+    pub(super) fn limit_at_cursor(&self) -> Option<Limit> {
+        let limit = self.snapshot.with_untracked(|snapshot| snapshot.overview.halted_by);
+        limit.filter(|_| self.with_run(|run| run.cursor_time() >= run.simulated_until()))
+    }
+
+    /// Whether the cursor is at the end of the run, or where a limit has stopped it.
+    pub(crate) fn is_run_over(&self) -> bool {
+        self.with_run(|run| run.cursor_time() >= run.end_time()) || self.limit_at_cursor().is_some()
+    }
+
     fn pause_if_run_ended(&self) {
-        if self.with_run(|run| run.cursor_time() >= run.end_time()) {
+        if self.is_run_over() {
             self.playback.playing.set(false);
             if let Some(rest) = self.hooks.get() {
                 (rest.after_update)(self, true);
@@ -178,7 +189,7 @@ impl LabState {
 
     /// Plays or pauses.
     pub(crate) fn toggle_play(&self) {
-        if self.with_run(|run| run.cursor_time() >= run.end_time()) {
+        if self.is_run_over() {
             self.seek(Time::ZERO);
         }
         if self.playback.playing.get_untracked() {
@@ -252,15 +263,18 @@ impl LabState {
 
     /// Applies a reader's action now, or proposes it to a joint run's author. Returns whether it was accepted.
     pub(crate) fn apply_action(&self, action: Action<Op>) -> bool {
+        self.apply_unless(self.hooks.get().and_then(|rest| (rest.objection_to)(self, &action)), action)
+    }
+
+    /// Like [`Self::apply_action`], for a caller that has found out whether anything speaks against the action.
+    pub(super) fn apply_unless(&self, objection: Option<String>, action: Action<Op>) -> bool {
         let role = self.joint_role.borrow().clone();
         match role {
             Some(JointRole::Participant(propose)) => return propose(self, &action),
             Some(JointRole::Author(author)) if !(author.admit)(self, &action) => return false,
             _ => {}
         }
-        let spent = self
-            .with_run(|run| self.challenge.attempt.with_untracked(|t| t.refusal_for(&action, self.challenge(), run)));
-        if let Some(why) = spent {
+        if let Some(why) = objection {
             self.feedback.notice.set(why);
             return false;
         }
@@ -515,9 +529,14 @@ impl LabState {
         self.send_client_request(Op::Put { key: self.default_key().to_owned(), value: (asked + 1).to_string() });
     }
 
+    /// Returns the operation of the *Read* button.
+    pub fn default_read(&self) -> Op {
+        Op::Get { key: self.default_key().to_owned() }
+    }
+
     /// Sends a read through the first client.
     pub(crate) fn send_read_request(&self) {
-        self.send_client_request(Op::Get { key: self.default_key().to_owned() });
+        self.send_client_request(self.default_read());
     }
 
     /// Sends a request from the [active client](Self::active_client).

@@ -21,6 +21,12 @@ pub(crate) fn course_history_exercises() -> impl Iterator<Item = &'static labs::
     COURSE.pages().flat_map(Page::histories).map(|block| &block.exercise)
 }
 
+/// Returns the lab that the playground opens for each protocol.
+pub(crate) fn playground_labs() -> impl Iterator<Item = Lab> {
+    let files = include_str!("../../../page/playground/starts.toml").split("\n# ---");
+    files.map(|toml| course::lab_file::parse("starts.toml", toml).unwrap().0)
+}
+
 /// Starts a lab of the course, with some settings changed.
 pub(crate) fn start_lab_with_settings(block: &LabBlock, settings: &[(&str, &str)]) -> LabState {
     let mut lab = block.lab.clone();

@@ -21,6 +21,10 @@ impl ControlHooks {
         Self {
             is_lesson_run: is_lesson_scenario,
             accepts_faults: |state| state.refusal_of_faults().is_none(),
+            objection_to: LabState::objection_to,
+            limit_notice: |state| {
+                state.limit_at_cursor().map(|limit| format!("The run stops here: {limit}. Rewind, or start again."))
+            },
             record_changes: LabState::record_changes,
             effect: summarize_effect,
             after_update: on_snapshot_change,
@@ -62,6 +66,11 @@ impl LabState {
     /// Returns what had just happened at a moment, and why; `None` until the hooks have loaded.
     pub(crate) fn headline(&self, at: Time) -> Option<Headline> {
         self.hooks.get().and_then(|rest| (rest.headline)(self, at))
+    }
+
+    /// Returns the sentence about the limit that has stopped the run here; `None` until the hooks have loaded.
+    pub(crate) fn limit_notice(&self) -> Option<String> {
+        self.hooks.get().and_then(|rest| (rest.limit_notice)(self))
     }
 
     /// Returns what the reader's latest change has done; `None` until the hooks have loaded.

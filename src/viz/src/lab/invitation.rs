@@ -89,7 +89,13 @@ impl LabState {
 
         let leader =
             |side: &[&NodeView]| side.iter().find(|node| node.role == Role::Leader).map(|node| node.name.clone());
-        let names: Vec<String> = few.iter().map(|node| ["*", &node.name, "*"].concat()).collect();
+        let mut names: Vec<String> = few.iter().map(|node| ["*", &node.name, "*"].concat()).collect();
+        let is_with_few = |id| cut.sides.iter().any(|side| side.contains(&id) && side.contains(&few[0].id));
+        match view.clients.iter().filter(|client| is_with_few(client.id)).count() {
+            0 => {}
+            1 => names.push("a client".to_owned()),
+            count => names.push([&*spell_number(count, 9), " clients"].concat()),
+        }
         let (others, why) = match (leader(few), leader(most)) {
             (_, None) => ("can elect a new leader".to_owned(), ""),
             (Some(_), Some(new)) => (["elected *", &new, "* and carry on"].concat(), "becomes leader"),
@@ -98,7 +104,7 @@ impl LabState {
         let text = format!(
             "You cut off {}. Without a majority {} can’t save a write, but the other {} {others}.",
             join_with_and(&names),
-            if few.len() == 1 { "it" } else { "they" },
+            if names.len() == 1 { "it" } else { "they" },
             spell_number(most.len(), 9),
         );
         Some(LessonSentence { at: view.at, text, why: why.to_owned(), ..LessonSentence::default() })

@@ -26,6 +26,7 @@ pub(crate) mod sides;
 pub mod state;
 pub(crate) mod story_figures;
 mod suggestions;
+pub(crate) mod typed_names;
 mod zoom;
 
 #[cfg(test)]

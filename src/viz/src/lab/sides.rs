@@ -1,14 +1,14 @@
 //! The side picker's state: which processes are on which side of a partition, and the cut's direction.
 
 use model::view::NodeView;
-use pictures::snapshot::Selection;
+use pictures::sides::assign_clients_to_sides;
 use reactive_graph::prelude::*;
 use sim::{Action, ProcessId, Target};
 
 use super::state::{CutDirection, LabState};
 
 /// Returns the picked sides, then one side with all other nodes. Drops empty sides.
-pub(crate) fn sides_with_remaining_nodes(sides: &[Vec<ProcessId>], nodes: &[NodeView]) -> Vec<Vec<ProcessId>> {
+fn sides_with_remaining_nodes(sides: &[Vec<ProcessId>], nodes: &[NodeView]) -> Vec<Vec<ProcessId>> {
     let mut all = sides.to_vec();
     let rest = nodes.iter().map(|n| n.id).filter(|id| !sides.iter().any(|side| side.contains(id)));
     all.push(rest.collect());
@@ -17,13 +17,23 @@ pub(crate) fn sides_with_remaining_nodes(sides: &[Vec<ProcessId>], nodes: &[Node
 }
 
 impl LabState {
-    /// Selects a process, or toggles its side if the side picker is open.
-    pub(crate) fn on_process_clicked(&self, id: ProcessId) {
-        if self.cut_tools.picked_sides.with_untracked(Option::is_none) {
-            self.select(Selection::Process(id));
-        } else {
-            self.toggle_side(id);
+    /// Pauses and opens the side picker, or says why nothing can be cut. Returns whether it opened.
+    pub(crate) fn open_side_picker(&self) -> bool {
+        if let Some(why) = self.refusal_of_cuts() {
+            self.feedback.notice.set(why);
+            return false;
         }
+        self.end_typing();
+        self.cut_tools.cut_direction.set(CutDirection::Both);
+        self.cut_tools.picked_sides.set(Some(Vec::new()));
+        self.playback.playing.set(false);
+        true
+    }
+
+    /// Returns all sides of the cut that is being picked, with the other servers and the clients.
+    pub(crate) fn complete_sides(&self, picked: &[Vec<ProcessId>]) -> Vec<Vec<ProcessId>> {
+        let view = &self.snapshot.get().view;
+        assign_clients_to_sides(view, &sides_with_remaining_nodes(picked, &view.nodes))
     }
 
     /// Adds a process to the side being picked, or removes it.
@@ -69,7 +79,9 @@ impl LabState {
     }
 
     /// Partitions the picked sides and closes the picker. On failure, the picker stays open.
-    pub(crate) fn apply_picked_partition(&self, mut all: Vec<Vec<ProcessId>>) {
+    pub(crate) fn cut_picked_sides(&self) {
+        let Some(picked) = self.cut_tools.picked_sides.get_untracked() else { return };
+        let mut all = self.complete_sides(&picked);
         if all.len() < 2 {
             self.feedback.notice.set("Put at least one node on each side, then cut.".to_owned());
             return;

@@ -1,7 +1,7 @@
 //! Suggests keys and values for a client's request, so that the reader needn't type.
 
 use model::Op;
-use sim::Action;
+use sim::{Action, ProcessId, Target};
 
 use super::state::LabState;
 
@@ -23,12 +23,16 @@ impl LabState {
         all
     }
 
-    /// Returns the keys to offer: the run's word keys, newest first, then letters.
+    /// Returns the keys to offer: the run's word keys, newest first, then letters. Omits keys that the system can't have.
     pub fn suggested_keys(&self) -> Vec<String> {
         const DEFAULT_KEYS: [&str; 3] = ["x", "y", "z"];
         let requests = self.past_and_scripted_ops();
         let used = || requests.iter().filter_map(Op::key);
-        merge_suggestions(&mut used().filter(|key| key.len() > 1).chain(DEFAULT_KEYS).chain(used()), &DEFAULT_KEYS)
+        let mut keys =
+            merge_suggestions(&mut used().filter(|key| key.len() > 1).chain(DEFAULT_KEYS).chain(used()), &DEFAULT_KEYS);
+        let to = Target::from(ProcessId(0));
+        keys.retain(|key| self.has_use_for(&Action::Request { to: to.clone(), op: Op::Get { key: key.clone() } }));
+        keys
     }
 
     /// Returns the values to offer: an unused number, the run's values, then the digits.

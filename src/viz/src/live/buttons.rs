@@ -42,7 +42,8 @@ impl Accepted {
     /// Challenges come with the chunk `controls`, so until then only the end of the run refuses anything.
     fn of(state: &LabState) -> Self {
         state.challenge.attempt.track();
-        let others = state.snapshot.with(|snapshot| snapshot.view.at < snapshot.end);
+        state.snapshot.track();
+        let others = !state.is_run_over();
         Self { faults: others && state.hooks.get().is_none_or(|hooks| (hooks.accepts_faults)(state)), others }
     }
 }

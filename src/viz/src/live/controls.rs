@@ -98,6 +98,8 @@ fn attach(handle: &LabHandle) -> Subscriptions {
     all.listeners.extend(["pointerover", "focusin"].map(|kind| handle.add_listener(figure, kind, prefetch_components)));
     all.listeners.extend(["click", "change"].map(|kind| handle.add_listener(figure, kind, show_result_of_control)));
     all.listeners.extend(menus::listen(handle));
+    all.listeners.extend(input::prompts::listen(handle));
+    all.listeners.extend(input::double_press::listen(handle));
     all.listeners.extend(input::hold_page_during_strokes(handle));
     let challenge = find_in_page(&["[data-challenge=\"", &state.lab().id, "\"]"].concat());
     if let Some(section) = challenge.and_then(|el| el.dyn_into::<HtmlElement>().ok()) {

@@ -43,13 +43,13 @@ pub(super) fn run_command(handle: &LabHandle, command: ToolCommand) {
         }
         ToolCommand::Read => state.send_read_request(),
         ToolCommand::RemoveScripted(at) => state.remove_scripted_actions_at(at),
-        ToolCommand::ToggleSidePicker { picks_by_letters } => sides::toggle_side_picker(handle, picks_by_letters),
+        ToolCommand::ToggleSidePicker { picks_by_name } => sides::toggle_side_picker(handle, picks_by_name),
         ToolCommand::ToggleSide(id) => state.toggle_side(id),
         ToolCommand::AddSide => state.add_side(),
         ToolCommand::SetCutDirection(direction) => state.cut_tools.cut_direction.set(direction),
-        ToolCommand::CutSides => sides::cut_picked_sides(state),
+        ToolCommand::CutSides => state.cut_picked_sides(),
         ToolCommand::AskWhy(event) => why::toggle_short_answer(handle, event),
-        ToolCommand::CloseWhy => state.focus.why_event.set(None),
+        ToolCommand::CloseWhy => why::close_short_answer(handle),
         ToolCommand::GoToCause(at, event) => {
             state.focus.selection.set(Selection::Event(event));
             state.pause_at(at);
@@ -115,7 +115,7 @@ fn menu_target(state: &LabState) -> Selection {
     }
 }
 
-/// Closes the innermost of: the menu, the side picker and the details, full screen, the selection.
+/// Closes the innermost of: the menu, the answer to *Why?*, the side picker and the details, full screen, the selection.
 fn on_escape(handle: &LabHandle) {
     let state = &handle.state;
     // Whatever is still loading must not open afterwards.
@@ -123,6 +123,8 @@ fn on_escape(handle: &LabHandle) {
     let has_sheet = state.details.open_sheet.get_untracked().is_some();
     if menu::is_open(state) {
         menu::close(handle);
+    } else if state.focus.why_event.get_untracked().is_some() {
+        why::close_short_answer(handle);
     } else if has_sheet || state.cut_tools.picked_sides.with_untracked(Option::is_some) {
         state.cut_tools.picked_sides.set(None);
         if has_sheet {

@@ -157,7 +157,9 @@ pub(crate) fn render_short_menu(state: &LabState) -> Markup {
                 }
             }
             @for (nth, it) in moves_of_selection(state).iter().enumerate() { button.btn type="button" data-do="move" data-nth=(nth) { (it.label) } }
-            button.btn type="button" data-do="menu" { @if server.is_some() { "More…" } @else { "Actions…" } }
+            @if server.is_some() || state.selected_process().is_none() || state.clients_have_menus() {
+                button.btn type="button" data-do="menu" { @if server.is_some() { "More…" } @else { "Actions…" } }
+            }
             button.btn type="button" data-do="inspect" { "Inspect" }
             button.btn.is-icon type="button" data-do="dismiss" aria-label="Close" { (icon("crash")) }
         }
@@ -170,6 +172,6 @@ pub(crate) fn moves_of_selection(state: &LabState) -> Vec<Move> {
         return Vec::new();
     };
     let is_accepted =
-        |it: &Move| state.refusal_for(&Action::Request { to: it.client.into(), op: it.op.clone() }).is_none();
+        |it: &Move| state.objection_to(&Action::Request { to: it.client.into(), op: it.op.clone() }).is_none();
     layout_of(&state.facts()).moves_of(id).map(|(it, _)| it.clone()).filter(is_accepted).collect()
 }

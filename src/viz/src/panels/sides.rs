@@ -4,7 +4,6 @@
 use maud::{Markup, html};
 use model::View;
 use pictures::node::epoch_class;
-use pictures::sides::assign_clients_to_sides;
 use pictures::words;
 use reactive_graph::prelude::*;
 use sim::ProcessId;
@@ -15,7 +14,6 @@ use crate::dom::icon::icon;
 use crate::dom::page::focus;
 use crate::figure::handle::LabHandle;
 use crate::figure::narration::render_narration;
-use crate::lab::sides::sides_with_remaining_nodes;
 use crate::lab::state::{CutDirection, LabState};
 use crate::panels::menu;
 
@@ -29,7 +27,7 @@ pub(crate) fn render_side_picker(state: &LabState) -> Markup {
     let Some(sides) = state.cut_tools.picked_sides.get() else { return html! {} };
     let snapshot = state.snapshot.get();
     let (view, nodes) = (&snapshot.view, &snapshot.view.nodes);
-    let all = assign_clients_to_sides(view, state.sizes.viewport.get(), &sides_with_remaining_nodes(&sides, nodes));
+    let all = state.complete_sides(&sides);
     let names = words::process_names(view);
     let chosen = sides.iter().filter(|side| !side.is_empty()).count();
     let ready = all.len() > 1;
@@ -105,33 +103,19 @@ fn render_member_labels(state: &LabState, view: &View, side: &[ProcessId]) -> Ma
     }
 }
 
-/// Opens the picker, or closes it.
-pub(crate) fn toggle_side_picker(handle: &LabHandle, picks_by_letters: bool) {
+/// Opens the picker if anything can be cut, or closes it.
+pub(crate) fn toggle_side_picker(handle: &LabHandle, picks_by_name: bool) {
     let state = &handle.state;
-    let opens = state.cut_tools.picked_sides.with_untracked(Option::is_none);
     menu::close(handle);
-    state.cut_tools.cut_direction.set(CutDirection::Both);
-    state.cut_tools.picked_sides.set(opens.then(Vec::new));
-    if opens {
-        state.playback.playing.set(false);
-        if picks_by_letters {
-            state.feedback.notice.set("Press the letters of the machines on one side, then Enter.".to_owned());
+    if state.cut_tools.picked_sides.with_untracked(Option::is_some) {
+        state.cut_tools.picked_sides.set(None);
+    } else if state.open_side_picker() {
+        if picks_by_name {
+            state.prompt_for_side();
         } else if let Some(first) = handle.find(".sides button") {
             focus(&first);
         }
     }
-}
-
-/// Cuts the chosen sides apart.
-pub(crate) fn cut_picked_sides(state: &LabState) {
-    let (Some(sides), snapshot) = (state.cut_tools.picked_sides.get_untracked(), state.snapshot.get_untracked()) else {
-        return;
-    };
-    state.apply_picked_partition(assign_clients_to_sides(
-        &snapshot.view,
-        state.sizes.viewport.get_untracked(),
-        &sides_with_remaining_nodes(&sides, &snapshot.view.nodes),
-    ));
 }
 
 /// Cuts on Enter, unless the focus is in the picker, a menu, a sheet, the text view or a field.
@@ -140,7 +124,7 @@ pub(crate) fn cut_on_enter(handle: &LabHandle, e: &KeyboardEvent) -> bool {
         handle.state.cut_tools.picked_sides.with_untracked(|sides| sides.iter().flatten().any(|side| !side.is_empty()));
     let cuts = e.key() == "Enter" && chosen && closest(e, ".sides, .menu, .sheet, .alt, input, select").is_none();
     if cuts {
-        cut_picked_sides(&handle.state);
+        handle.state.cut_picked_sides();
     }
     cuts
 }

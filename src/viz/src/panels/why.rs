@@ -58,3 +58,9 @@ pub(crate) fn toggle_short_answer(handle: &LabHandle, event: EventId) {
         sight::show_with_picture(&handle.figure, ".now");
     }
 }
+
+/// Hides the short answer, and gives the focus back to the button that asked for it.
+pub(crate) fn close_short_answer(handle: &LabHandle) {
+    handle.state.focus.why_event.set(None);
+    handle.restore_focus(handle.find("[data-do=ask-why]"));
+}

@@ -70,6 +70,35 @@ pub fn with_node_count(scenario: &Scenario, count: usize) -> Result<ResizedScena
     remap_process_ids(next, was, group - 1)
 }
 
+/// The sizes that a list offers.
+pub struct OfferedCounts {
+    /// The round numbers, each with a button.
+    pub presets: Vec<u64>,
+    /// The least and the most that can be typed.
+    pub range: (u64, u64),
+}
+
+impl OfferedCounts {
+    /// Returns the numbers of nodes that a scenario can have.
+    pub fn of_nodes(scenario: &Scenario) -> Self {
+        let is_accepted = |count| with_node_count(scenario, count).is_ok();
+        Self::find(&[1, 2, 3, 4, 5, 6, 7, 9, 25, 50], NODES_MAX, is_accepted)
+    }
+
+    /// Returns the numbers of clients that a scenario can have.
+    pub fn of_clients(scenario: &Scenario) -> Self {
+        let is_accepted = |count| with_client_count(scenario, count, None).is_ok();
+        Self::find(&[0, 1, 2, 3, 4, 5, 6, 10, 25, 50], CLIENTS_MAX, is_accepted)
+    }
+
+    fn find(presets: &[usize], most: usize, is_accepted: impl Fn(usize) -> bool) -> Self {
+        let least = (0..=most).find(|count| is_accepted(*count)).unwrap_or(0);
+        let most = (least..=most).rfind(|count| is_accepted(*count)).unwrap_or(least);
+        let presets = presets.iter().filter(|count| is_accepted(**count)).map(|count| *count as u64).collect();
+        Self { presets, range: (least as u64, most as u64) }
+    }
+}
+
 /// Adds a node that stays outside the cluster until a leader adds it. Also returns its id.
 pub fn with_spare_server(scenario: &Scenario) -> Result<(ResizedScenario, ProcessId), String> {
     let mut recast = with_node_count(scenario, scenario.nodes.len() + 1)?;

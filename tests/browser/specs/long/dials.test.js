@@ -50,8 +50,8 @@ describe('luck and settings', () => {
       await plate.node(leader).focus();
       await page.keyboard.press(String(leader.charCodeAt(0) - 64));
       await openBy(plate, how);
-      await press(plate.button('elect'));
-      await plate.now().filter({ hasText: `${leader} leads already` }).waitFor();
+      await plate.sheet('dials').getByText('It leads already.').waitFor();
+      assert.ok(await plate.button('elect').isDisabled());
 
       await plate.node(other).focus();
       await page.keyboard.press(String(other.charCodeAt(0) - 64));

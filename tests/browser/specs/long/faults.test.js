@@ -77,7 +77,6 @@ const deeds = [
   { kind: 'Resume', of: node('C'), press: 'go-on', says: /You resume C/ },
   { kind: 'Slow', of: node('C'), fill: { times: '7' }, press: 'slow', says: /You make C slow: each input takes it 7 ms/ },
   { kind: 'Slow, no more', of: node('C'), press: 'quick', says: /You restore C to normal speed/ },
-  { kind: 'SetClock by a step', of: node('C'), fill: { ms: '-1.5' }, press: 'step', says: /You set C's clock back by 1.5 ms/ },
   { kind: 'SetClock to drift', of: node('C'), press: 'drift', fill: { ms: '100' }, says: /C's clock .*100 ms/ },
   { kind: 'SetClock to true time', of: node('C'), press: 'true-time', says: /C's clock/ },
   { kind: 'SetFsync to lie', of: node('C'), press: 'lie', says: /You make C's fsync lie/ },
@@ -151,6 +150,16 @@ describe('every fault', () => {
       }
       assert.deepEqual(record.errors, []);
       assert.deepEqual(record.breaches, [], 'the policy is kept');
+      await context.close();
+    });
+  }
+
+  for (const [name, hand] of Object.entries(hands)) {
+    test(`a clock can be made to jump by ${name}, in a system that reads it`, async () => {
+      const { page, context } = await visit(browser, site.at('what-breaks/there-is-no-now/'), hand.options);
+      const plate = await mount(page, 'lose-what-came-later');
+      await perform(hand, plate, { of: node('B'), fill: { ms: '-1.5' }, press: 'step' });
+      await until('the jump in the log', () => plate.root.locator('[role="log"]').textContent(), (said) => /You set B's clock back by 1.5 ms/.test(said));
       await context.close();
     });
   }

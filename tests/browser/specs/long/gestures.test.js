@@ -168,16 +168,6 @@ describe('gestures', () => {
     await context.close();
   });
 
-  test('a double click crashes a node, and another restarts it', async () => {
-    const { plate, page, context } = await open();
-    const { C } = await spots(plate);
-    await page.mouse.dblclick(C.x, C.y);
-    assert.equal((await plate.state()).nodes.C.role, 'down');
-    await page.mouse.dblclick(C.x, C.y);
-    assert.equal((await plate.state()).nodes.C.role, 'follower');
-    await context.close();
-  });
-
   test('the focus goes into a menu, moves in it by arrows, and comes back by Escape', async () => {
     const { plate, page, context } = await open();
     await plate.root.locator('[data-node][tabindex="0"]').focus();

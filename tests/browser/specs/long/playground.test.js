@@ -223,12 +223,15 @@ describe('links and the way back', () => {
     assert.deepEqual([await play.places(), await play.root.locator('[data-label="scale"]').count()], [null, 0]);
   });
 
-  test('what a system can\'t do is refused in the list, and nothing changes', async (t) => {
+  test('a size that a system can\'t have is neither listed nor taken', async (t) => {
     const play = await open(t);
     await play.choose('protocol', '[data-protocol="quorum"]');
     await play.says(/quorum store/);
-    await play.choose('nodes', 'button[value="1"]');
-    assert.match(await play.list().locator('[role="alert"]').textContent(), /^This system can’t run that way: /);
+    await play.use(play.word('nodes'));
+    await play.list().locator('input').fill('1');
+    await play.list().locator('input').press('Enter');
+    assert.ok(await play.list().locator('input').evaluate((field) => field.validity.rangeUnderflow));
+    assert.equal(await play.list().locator('button[value="1"]').count(), 0);
     await play.says(/^Five nodes/);
   });
 

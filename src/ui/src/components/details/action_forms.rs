@@ -2,14 +2,15 @@
 
 use leptos::ev::SubmitEvent;
 use leptos::prelude::*;
+use model::Op;
 use pictures::sides::assign_clients_to_sides;
 use pictures::snapshot::Selection;
 use pictures::words;
-use sim::{ProcessId, Time};
+use sim::{Action, ProcessId, Time};
 use viz::figure::command::{CoreCommand, ServerAction, ToolCommand};
 use viz::lab::state::LabState;
 
-use crate::components::context::use_lab;
+use crate::components::context::{LabContext, use_lab};
 use crate::components::widgets::{markup_view, target_value};
 
 #[component]
@@ -26,28 +27,38 @@ pub(super) fn ActionForms() -> impl IntoView {
         (ServerAction::Resume, "resume", "Resume"),
         (ServerAction::Isolate, "isolate", "Isolate"),
     ];
-    let server_buttons = server_actions.into_iter().map(move |(action, id, label)| {
-        let act = move |_| _ = lab.act(action.to_sim_action(server.get()));
-        view! { <button class="btn" type="button" data-act=id on:click=act>{label}</button> }
+    let has_links = lab.with_untracked(LabState::has_links);
+    let server_actions =
+        server_actions.into_iter().filter(|(action, ..)| has_links || *action != ServerAction::Isolate);
+    let server_buttons = server_actions.map(move |(action, id, label)| {
+        let action = move || action.to_sim_action(server.get());
+        let is_refused = move || is_not_offered(lab, &action());
+        view! { <button class="btn" type="button" data-act=id disabled=is_refused on:click=move |_| _ = lab.act(action())>{label}</button> }
     });
+    let read = move || Action::Request { to: client.get().into(), op: lab.with_untracked(LabState::default_read) };
+    let can_read = !clients.is_empty() && untrack(|| lab.with_untracked(|state| state.has_use_for(&read())));
     let request = move |command: ToolCommand| {
         lab.update(|state| state.select(Selection::Process(client.get())));
         lab.send(command);
     };
     view! {
         <div class="acts needs-script" role="group" aria-label="Acts" data-component>
-            {(servers.len() > 1).then(|| view! { <PartitionForm servers=servers.clone()/> })}
+            {(has_links && servers.len() > 1).then(|| view! { <PartitionForm servers=servers.clone()/> })}
             <form><b>"Machine"</b><ProcessSelect label="Which machine " names=servers.clone() chosen=server/>{server_buttons.collect_view()}</form>
             {(!clients.is_empty()).then(|| view! {
                 <form>
                     <b>"Client"</b><ProcessSelect label="Which client " names=clients chosen=client/>
                     <button class="btn" type="button" data-act="write" on:click=move |_| request(ToolCommand::Write)>"Write"</button>
-                    <button class="btn" type="button" data-act="read" on:click=move |_| request(ToolCommand::Read)>"Read"</button>
+                    <button class="btn" type="button" data-act="read" hidden=!can_read on:click=move |_| request(ToolCommand::Read)>"Read"</button>
                 </form>
             })}
             <SeekForm until=scenario.until/>
         </div>
     }
+}
+
+fn is_not_offered(lab: LabContext, action: &Action<Op>) -> bool {
+    lab.with(|state| state.objection_to(action).is_some())
 }
 
 /// A list of processes, whose ids count up from the one that is `chosen` at first.
@@ -63,20 +74,27 @@ fn ProcessSelect(label: &'static str, names: Vec<String>, chosen: RwSignal<Proce
 #[component]
 fn PartitionForm(servers: Vec<String>) -> impl IntoView {
     let (lab, is_cut_off) = (use_lab(), RwSignal::new(vec![false; servers.len()]));
-    let cut = move |event: SubmitEvent| {
-        event.prevent_default();
+    // The servers that are cut off, the others, and each client with most of its servers.
+    let sides = move || {
         let mut sides = [Vec::new(), Vec::new()];
         for (id, is_cut_off) in (0..=u8::MAX).zip(is_cut_off.get()) {
-            sides[usize::from(is_cut_off)].push(ProcessId(id));
+            sides[usize::from(!is_cut_off)].push(ProcessId(id));
         }
-        if sides.iter().any(Vec::is_empty) {
-            return lab.update(|state| {
+        let with_clients = |state: &LabState| assign_clients_to_sides(&state.snapshot.get().view, &sides);
+        sides.iter().all(|side| !side.is_empty()).then(|| lab.with(with_clients))
+    };
+    let cut = move |event: SubmitEvent| {
+        event.prevent_default();
+        match untrack(sides) {
+            Some(sides) => lab.send(CoreCommand::Partition(sides)),
+            None => lab.update(|state| {
                 state.feedback.notice.set("Choose some of the nodes, not none and not all.".to_owned());
-            });
+            }),
         }
-        let with_clients =
-            |state: &LabState| assign_clients_to_sides(&state.snapshot.get().view, state.sizes.viewport.get(), &sides);
-        lab.send(CoreCommand::Partition(lab.with_untracked(with_clients)));
+    };
+    let clients = move || {
+        let sides = sides()?;
+        lab.with(|state| state.describe_clients_cut_off(&sides).map(|text| state.retell(&text)))
     };
     let boxes = servers.into_iter().enumerate().map(|(id, name)| {
         let toggle = move |event| is_cut_off.write()[id] = event_target_checked(&event);
@@ -85,8 +103,9 @@ fn PartitionForm(servers: Vec<String>) -> impl IntoView {
     view! {
         <form on:submit=cut>
             <fieldset><legend><b>"Network"</b>" Cut these machines off from the others:"</legend>{boxes.collect_view()}</fieldset>
-            <button class="btn" type="submit" data-do="send">"Cut"</button>
-            <button class="btn" type="button" data-act="heal" on:click=move |_| lab.send(CoreCommand::HealAll)>"Heal everything"</button>
+            <span role="status">{clients}</span>
+            <button class="btn" type="submit" data-do="send" disabled=move || lab.with(LabState::refusal_of_cuts).is_some()>"Cut"</button>
+            <button class="btn" type="button" data-act="heal" disabled=move || is_not_offered(lab, &Action::HealAll) on:click=move |_| lab.send(CoreCommand::HealAll)>"Heal everything"</button>
         </form>
     }
 }

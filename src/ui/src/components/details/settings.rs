@@ -8,8 +8,8 @@ use model::settings::{Dial, Setting};
 use pictures::words;
 use registry::Scenario;
 use viz::figure::command::ToolCommand;
-use viz::forms::setting::{default_unit, normalize_typed_value, value_text};
-use viz::forms::slider::stops_and_current_index;
+use viz::forms::setting::{default_unit, describe_refused_choices, normalize_typed_value, refused_choices, value_text};
+use viz::forms::slider::accepted_stops;
 use viz::lab::comparison_targets::ComparisonTarget;
 use viz::lab::elections::{awaits_leader, is_leader};
 use viz::lab::state::LabState;
@@ -97,24 +97,27 @@ fn setting_groups_view(form: SettingsForm, originals: &[Setting]) -> AnyView {
 
 #[component]
 fn SettingRow(form: SettingsForm, setting: Setting, changed_from: Option<String>) -> impl IntoView {
+    let scenario = form.scenario.get_untracked();
+    let (stops, refused) = (accepted_stops(&scenario, &setting), refused_choices(&scenario, &setting));
+    let why_not = describe_refused_choices(&setting.dial, &refused).map(|why| view! { " "{why} });
     let Setting { key, label, help, dial, .. } = setting;
     let stored_key = StoredValue::new(key.clone());
     let set = move |value: &str| form.set_setting(&stored_key.get_value(), value);
     let field = match dial {
         Dial::Toggle(is_on) => view! {
-            <button class="btn dial-switch" class:is-on=is_on type="button" role="switch" aria-label=label.clone() aria-checked=aria_bool(is_on)
+            <button class="btn dial-switch" class:is-on=is_on type="button" role="switch" aria-label=label.clone() aria-checked=aria_bool(is_on) disabled=!refused.is_empty()
                 on:click=move |_| set(aria_bool(!is_on))>{if is_on { "On" } else { "Off" }}</button>
         }
         .into_any(),
         Dial::Choice { selected_index, options } => {
             let buttons = options.into_iter().enumerate().map(|(nth, option)| {
-                let is_on = nth == selected_index;
-                view! { <button class="btn" class:is-on=is_on type="button" aria-pressed=aria_bool(is_on) on:click=move |_| set(option)>{option.replace('_', " ")}</button> }
+                let (is_on, is_refused) = (nth == selected_index, refused.iter().any(|(value, _)| *value == option));
+                view! { <button class="btn" class:is-on=is_on type="button" aria-pressed=aria_bool(is_on) disabled=is_refused on:click=move |_| set(option)>{option.replace('_', " ")}</button> }
             });
             view! { <span class="group" role="group" aria-label=label.clone()>{buttons.collect_view()}</span> }.into_any()
         }
         dial => {
-            let (stops, position) = stops_and_current_index(&dial, key.ends_with(".write_every")).unwrap_or_default();
+            let (stops, position) = stops.unwrap_or_default();
             let (last, unit) = (stops.len().saturating_sub(1), default_unit(&dial));
             let slide = move |event| {
                 let nth = target_value(&event).parse::<usize>().ok();
@@ -137,7 +140,7 @@ fn SettingRow(form: SettingsForm, setting: Setting, changed_from: Option<String>
         <div class="dial" class:is-changed=is_changed data-key=key>
             <span class="dial-name">{label}</span>
             <span class="dial-set">{field}</span>
-            <span class="dial-help">{help}{original}</span>
+            <span class="dial-help">{help}{why_not}{original}</span>
         </div>
     }
 }
@@ -183,13 +186,16 @@ fn election_controls(lab: LabContext, state: &LabState) -> Option<AnyView> {
         |server| markup_view(words::render_process_name(&server.name)),
     );
     let waiting = servers.iter().filter(|server| awaits_leader(server)).count();
+    let allows_faults = state.refusal_of_faults().is_none();
+    let can_elect = allows_faults && server.is_some_and(|server| !is_leader(server) && server.election_timer.is_some());
+    let can_split = allows_faults && waiting >= 2;
     let view = view! {
         <div class="luck-row">
-            <button class="btn" type="button" data-do="elect" on:click=move |_| lab.send(ToolCommand::ForceElection)><span>"Elect "{name}</span></button>
+            <button class="btn" type="button" data-do="elect" disabled=!can_elect on:click=move |_| lab.send(ToolCommand::ForceElection)><span>"Elect "{name}</span></button>
             <span>{hint}</span>
         </div>
         <div class="luck-row">
-            <button class="btn" type="button" data-do="split-vote" on:click=move |_| lab.send(ToolCommand::SplitVote)>"Split the vote"</button>
+            <button class="btn" type="button" data-do="split-vote" disabled=!can_split on:click=move |_| lab.send(ToolCommand::SplitVote)>"Split the vote"</button>
             <span>{format!("The timers of all who wait for a leader run out at once: {waiting} of {} servers.", servers.len())}</span>
         </div>
     };

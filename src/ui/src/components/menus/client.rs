@@ -101,8 +101,9 @@ pub(super) fn RequestRows(client: Signal<Option<ProcessId>>, #[prop(optional)] i
     };
     let through = move || is_for_server.then(|| view! { " through "{name}<Reason/> });
     let disabled = Signal::derive(move || client.get().is_none().then_some("No client has a link to it."));
-    let (text, is_store) = (String::new, supports(Op::Get { key: String::new() }));
-    let offers = move |op| !is_for_server && supports(op);
+    let (text, has_keys) = (String::new, keys.with_value(|keys| !keys.is_empty()));
+    let is_store = has_keys && supports(Op::Get { key: text() });
+    let offers = move |op| !is_for_server && has_keys && supports(op);
     view! {
         <Row when=is_store disabled>
             <label class="is-pair">{word(key, "key", "Key", keys.get_value())}" = "{word(value, "value", "Value", values.get_value())}{through()}</label>

@@ -46,6 +46,11 @@ pub(super) fn Row(
     }
 }
 
+/// Returns the `when` of a row whose actions are like this one: whether the lab's system has what they act on.
+pub(super) fn has_use_for(action: &Action<Op>) -> bool {
+    use_lab().with_untracked(|state| state.has_use_for(action))
+}
+
 /// Says why the row is disabled, while it is.
 #[component]
 pub(super) fn Reason() -> impl IntoView {
@@ -53,7 +58,7 @@ pub(super) fn Reason() -> impl IntoView {
     move || reason.get().map(|reason| view! { <small class="menu-not">{reason}</small> })
 }
 
-/// A button that performs an action and closes the menu. An action that would be refused isn't offered: if the reason
+/// A button that performs an action and closes the menu. An action that the lab objects to isn't offered: if the reason
 /// applies to all faults, the menu gives it once and the button is hidden, and otherwise the button is disabled.
 #[component]
 pub(super) fn Entry(
@@ -78,7 +83,7 @@ pub(super) fn Entry(
     };
     let refusal = Memo::new(move |_| {
         let action = action.run(()).ok()?;
-        lab.with(|state| state.refusal_for(&action).map(|why| (state.refusal_of_faults().as_ref() == Some(&why), why)))
+        lab.with(|state| state.objection_to(&action).map(|why| (state.refusal_of_faults().as_ref() == Some(&why), why)))
     });
     // While the reader types, the menu says why the value can't be used.
     Effect::new(move |has_opened: Option<()>| {

@@ -38,6 +38,9 @@ pub(crate) fn open(handle: &LabHandle, target: Selection, at: Option<(f64, f64)>
     let Some(place) = handle.find(".menu-place").filter(|_| menu.target.get_untracked() != Some(target)) else {
         return;
     };
+    if matches!(target, Selection::Nothing | Selection::Link(..)) && !state.has_links() {
+        return state.feedback.notice.set("Only the machines have a menu in this lab.".to_owned());
+    }
     state.playback.playing.set(false);
     if target != Selection::Nothing {
         state.select(target);
@@ -70,6 +73,7 @@ fn Menu(target: Selection) -> impl IntoView {
     let names = lab.with_untracked(LabState::story_names);
     let person = |id| lab.with_untracked(|state| state.lesson_text.stake.people.name_of(id).map(str::to_owned));
     let name = |id: sim::ProcessId| names.get(id.index()).cloned().unwrap_or_default();
+    let has_links = lab.with_untracked(LabState::has_links);
     let (title, entries) = match target {
         Selection::Process(id) if snapshot.node(id).is_some() => {
             (format!("Node {}", name(id)), view! { <server::ServerMenu id/> }.into_any())
@@ -96,7 +100,7 @@ fn Menu(target: Selection) -> impl IntoView {
         <div class="menu" role="dialog" tabindex="-1" aria-label=title.clone() data-component on:keydown=move |event| on_key(&lab.handle(), &event)>
             <div class="menu-head">
                 <p class="menu-title">{markup_view(words::render_with_styled_names(&title, &names))}</p>
-                <button class="btn is-quiet" type="button" data-do="menu-network" hidden=target == Selection::Nothing
+                <button class="btn is-quiet" type="button" data-do="menu-network" hidden=target == Selection::Nothing || !has_links
                     on:click=move |_| lab.send(Command::OpenMenu(Selection::Nothing, None))>"The network"</button>
                 <button class="btn is-quiet" type="button" data-do="menu-close" on:click=move |_| menu::close(&lab.handle())>"Close"</button>
             </div>

@@ -117,7 +117,7 @@ fn LinkQualityRow(
     };
     let percent = |field, name, label| view! { <label><span>{label}</span><NumberField field name label/>" %"</label> };
     view! {
-        <Row class="menu-shape">
+        <Row class="menu-shape" when=use_lab().with_untracked(LabState::has_links)>
             {children()}
             <label>
                 <span>"Latency"</span><NumberField field=low name="low" label="Latency from, in ms"/>
@@ -166,16 +166,17 @@ pub(super) fn NetworkMenu() -> impl IntoView {
     let (message, client, delay) = (Field::new(""), Field::new(""), Field::new("50"));
     let message_id = move || message.text().parse().ok().map(MsgId);
     let pick = move || message_id().map(MessageSelector::Id).ok_or(TARGET_GONE_MESSAGE);
+    let has_links = lab.with_untracked(LabState::has_links);
     view! {
-        <Row>
+        <Row when=has_links>
             <span>"Links"</span>
             <span>
-                <button class="btn" type="button" data-do="cut" hidden=move || lab.with(LabState::refusal_of_faults).is_some() on:click=move |_| lab.send(ToolCommand::ToggleSidePicker { picks_by_letters: false })>"Cut into sides"</button>
+                <button class="btn" type="button" data-do="cut" hidden=move || lab.with(LabState::refusal_of_faults).is_some() on:click=move |_| lab.send(ToolCommand::ToggleSidePicker { picks_by_name: false })>"Cut into sides"</button>
                 <Entry id="heal-all" label="Heal all" when=move || lab.with(|state| state.snapshot.get().view.has_cut_link()) action=|| Ok(Action::HealAll)/>
             </span>
         </Row>
         <LinkQualityRow apply=|change| Action::Shape { from: None, to: None, both_ways: true, change }><p>"All links, both ways"</p></LinkQualityRow>
-        <Row disabled=Signal::stored(messages.is_empty().then_some("No message is on its way."))>
+        <Row when=has_links disabled=Signal::stored(messages.is_empty().then_some("No message is on its way."))>
             <label><Select field=message name="message" label="A message on its way" options=messages/><Reason/></label>
             <OpenButton target=move || message_id().map(Selection::Message)/>
             <label>"Later by "<NumberField field=delay name="ms" label="How much later, in ms"/>" ms"</label>

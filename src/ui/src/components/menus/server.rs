@@ -13,7 +13,7 @@ use viz::lab::state::LabState;
 use viz::panels::menu;
 
 use super::client::RequestRows;
-use super::entries::{Entry, Field, NumberField, OpenButton, Reason, Row, Select, TARGET_GONE_MESSAGE};
+use super::entries::{Entry, Field, NumberField, OpenButton, Reason, Row, Select, TARGET_GONE_MESSAGE, has_use_for};
 use crate::components::context::{LabContext, use_lab};
 
 /// A server's current state, for the conditions and labels of its menu.
@@ -57,6 +57,7 @@ pub(super) fn ServerMenu(id: ProcessId) -> impl IntoView {
         .filter_map(|link| (link.a == id).then_some(link.b).or((link.b == id).then_some(link.a)));
     let peers: Vec<_> = peers.map(|peer| (peer.0.to_string(), names[peer.index()].clone())).collect();
     let link = move || peer.text().parse().ok().map(ProcessId).map(|peer| Selection::Link(id.min(peer), id.max(peer)));
+    let has_links = !peers.is_empty() && lab.with_untracked(LabState::has_links);
     let is_cut_off = move || lab.with(|state| state.is_cut_off(id));
     let reconnect = move |_| {
         let handle = lab.handle();
@@ -74,12 +75,12 @@ pub(super) fn ServerMenu(id: ProcessId) -> impl IntoView {
                 <Entry id="stall" label="Pause" when=server.condition_signal(|node| node.status == Status::Up) action=move || Ok(Action::Pause(id.into()))/>
                 <Entry id="go-on" label="Resume" when=server.condition_signal(|node| node.status == Status::Paused) action=move || Ok(Action::Resume(id.into()))/>
             </span>
-            <span class="needs">
-                <Entry id="isolate" label="Cut off" when=move || !is_cut_off() action=move || Ok(Action::Isolate(id.into()))/>
+            <span class="needs" hidden=!has_links>
+                <Entry id="isolate" label="Cut off" when=move || has_links && !is_cut_off() action=move || Ok(Action::Isolate(id.into()))/>
                 <button class="btn" type="button" data-act="reconnect" hidden=move || !is_cut_off() || lab.with(|state| state.refusal_for(&Action::HealAll).is_some()) on:click=reconnect>"Reconnect"</button>
             </span>
         </Row>
-        <Row>
+        <Row when=has_use_for(&Action::Slow { target: id.into(), ms_per_input: 1 })>
             <label>"Takes "<NumberField field=delay name="times" label="Time to handle each message, in ms"/>" ms per message"</label>
             <span>
                 <Entry id="slow" label="Slow down" submit=true action=move || Ok(Action::Slow { target: id.into(), ms_per_input: delay.parse_fixed_point(0)? })/>
@@ -87,10 +88,10 @@ pub(super) fn ServerMenu(id: ProcessId) -> impl IntoView {
             </span>
         </Row>
         <TimerAndClockRows server/>
-        <DiskRows server/>
+        {has_use_for(&Action::Wipe(id.into())).then(|| view! { <DiskRows server/> })}
         <OperatorRows server/>
         <RequestRows client=Signal::derive(move || lab.with(|state| state.snapshot.get().client_for_server(id))) is_for_server=true/>
-        <Row when=!peers.is_empty()>
+        <Row when=has_links>
             <label>"Its link to "<Select field=peer name="peer" label="The other end of the link" options=peers/></label>
             <OpenButton target=link submit=true/>
         </Row>
@@ -110,7 +111,8 @@ fn TimerAndClockRows(server: ServerState) -> impl IntoView {
     let fire = move |timer: Option<&str>| {
         Ok(Action::Expire { target: id.into(), timer: timer.ok_or(TARGET_GONE_MESSAGE)?.to_owned() })
     };
-    let set_clock = move |change| Ok(Action::SetClock { target: id.into(), change });
+    let clock_change = move |change| Action::SetClock { target: id.into(), change };
+    let set_clock = move |change| Ok(clock_change(change));
     view! {
         <Row when=has_elections disabled=server.disabled_reason_unless(|node| node.election_timer.is_some(), "It isn’t running.")>
             <span>"Its "{election_timer}" timer"<Reason/></span>
@@ -120,11 +122,11 @@ fn TimerAndClockRows(server: ServerState) -> impl IntoView {
             <span>"Its "{heartbeat_timer}" timer"</span>
             <Entry id="expire-beat" label="Fire now" action=move || fire(heartbeat_timer())/>
         </Row>
-        <Row>
+        <Row when=has_use_for(&clock_change(ClockChange::Step(1)))>
             <label>"Its clock jumps by "<NumberField field=jump name="ms" label="How far its clock jumps, in ms"/>" ms"</label>
             <Entry id="step" label="Jump" submit=true action=move || set_clock(ClockChange::Step(jump.parse_fixed_point(3)?))/>
         </Row>
-        <Row>
+        <Row when=has_use_for(&clock_change(ClockChange::Drift(1)))>
             <label>"Its clock gains "<NumberField field=drift name="ms" label="What its clock gains, in ms a second"/>" ms a second"</label>
             <span>
                 <Entry id="drift" label="Drift" submit=true action=move || set_clock(ClockChange::Drift(drift.parse_fixed_point(3)?))/>

@@ -4,14 +4,15 @@ use leptos::ev::SubmitEvent;
 use leptos::prelude::*;
 use leptos::task::spawn_local;
 use model::dials;
-use model::scenario::{CLIENTS_MAX, NODES_MAX};
 use model::settings::{Dial, Setting};
 use model::words::{capitalize, with_commas};
 use registry::Scenario;
 use sim::Span;
 use viz::dom::page::{attribute, find_all};
 use viz::figure::command::DetailsCommand;
+use viz::forms::setting::{describe_refused_choices, refusal_of_value, refused_choices};
 use viz::lab::sheet::Sheet;
+use viz::playground::resize::OfferedCounts;
 use viz::playground::sentence::{self, EditableWord};
 
 use super::popover::Popover;
@@ -24,31 +25,26 @@ pub(super) fn ListContent(popover: Popover, word: EditableWord) -> impl IntoView
     let choose = move |edit: fn(Playground, u64) -> EditResult| {
         Callback::new(move |number| popover.close_or_show_error(popover.playground.edit(|it| edit(it, number))))
     };
-    let counts = |presets, current: usize, range, edit| {
+    let counts = |OfferedCounts { presets, range }, current: usize, edit| {
         view! { <Presets presets current=current as u64 choose=choose(edit)/><NumberForm label="Or any number" range choose=choose(edit)/> }.into_any()
     };
     match word {
-        EditableWord::Nodes => counts(
-            &[1, 2, 3, 4, 5, 6, 7, 9, 25, 50],
-            scenario.nodes.len(),
-            (1, NODES_MAX as u64),
-            Playground::set_node_count,
-        ),
-        EditableWord::Clients => counts(
-            &[0, 1, 2, 3, 4, 5, 6, 10, 25, 50],
-            scenario.clients.len(),
-            (0, CLIENTS_MAX as u64),
-            Playground::set_client_count,
-        ),
+        EditableWord::Nodes => {
+            counts(OfferedCounts::of_nodes(&scenario), scenario.nodes.len(), Playground::set_node_count)
+        }
+        EditableWord::Clients => {
+            counts(OfferedCounts::of_clients(&scenario), scenario.clients.len(), Playground::set_client_count)
+        }
         EditableWord::Protocol => view! { <Protocols popover current=scenario.protocol.name()/> }.into_any(),
         EditableWord::Settings => view! { <Settings popover/> }.into_any(),
         EditableWord::Rate => match sentence::client_load_setting(&dials::list(&scenario)) {
             Some((Setting { key, dial: Dial::Number { min, max, .. }, .. }, current)) => {
-                let key = key.clone();
+                let mut presets = vec![10, 20, 50, 100, 150, 200, 300, 500, 1_000, 2_000];
+                presets.retain(|load: &u64| refusal_of_value(&scenario, key, &load.to_string()).is_none());
+                let (key, range) = (key.clone(), (*min, *max));
                 let choose = Callback::new(move |load: u64| {
                     popover.close_or_show_error(popover.playground.edit(|it| it.set_setting(&key, &load.to_string())));
                 });
-                let (presets, range) = (&[10, 20, 50, 100, 150, 200, 300, 500, 1_000, 2_000], (*min, *max));
                 view! { <Presets presets current choose/><NumberForm label="Or any number" range choose/> }.into_any()
             }
             _ => view! { <Rates scenario choose=choose(Playground::set_request_rate)/> }.into_any(),
@@ -57,11 +53,11 @@ pub(super) fn ListContent(popover: Popover, word: EditableWord) -> impl IntoView
 }
 
 #[component]
-fn Presets(presets: &'static [u64], current: u64, choose: Callback<u64>) -> impl IntoView {
-    let button = move |&number: &u64| {
+fn Presets(presets: Vec<u64>, current: u64, choose: Callback<u64>) -> impl IntoView {
+    let button = move |number: u64| {
         view! { <button class="btn" type="button" value=number aria-pressed=aria_bool(number == current) on:click=move |_| choose.run(number)>{with_commas(number)}</button> }
     };
-    view! { <div class="list-numbers">{presets.iter().map(button).collect_view()}</div> }
+    view! { <div class="list-numbers">{presets.into_iter().map(button).collect_view()}</div> }
 }
 
 #[component]
@@ -131,7 +127,10 @@ fn Protocols(popover: Popover, current: &'static str) -> impl IntoView {
 #[component]
 fn Settings(popover: Popover) -> impl IntoView {
     let playground = popover.playground;
-    let row = move |Setting { key, label, help, dial, .. }| {
+    let row = move |scenario: &Scenario, setting: &Setting| {
+        let refused = refused_choices(scenario, setting);
+        let why_not = describe_refused_choices(&setting.dial, &refused).map(|why| view! { " "{why} });
+        let Setting { key, label, help, dial, .. } = setting.clone();
         let name = key.clone();
         let set = move |value: &str| {
             popover.error.set(playground.edit(|it| it.set_setting(&key, value)).err().unwrap_or_default());
@@ -139,22 +138,22 @@ fn Settings(popover: Popover) -> impl IntoView {
         let field = match dial {
             Dial::Choice { selected_index, options } => view! {
                 <select name=name prop:value=options[selected_index] on:change=move |event| set(&target_value(&event))>
-                    {options.iter().map(|&option| view! { <option value=option>{option.replace('_', " ")}</option> }).collect_view()}
+                    {options.iter().map(|&option| view! { <option value=option disabled=refused.iter().any(|(value, _)| *value == option)>{option.replace('_', " ")}</option> }).collect_view()}
                 </select>
             }
             .into_any(),
-            dial => view! { <input type="checkbox" name=name prop:checked=dial == Dial::Toggle(true) on:change=move |event| set(aria_bool(event_target_checked(&event)))/> }.into_any(),
+            dial => view! { <input type="checkbox" name=name disabled=!refused.is_empty() prop:checked=dial == Dial::Toggle(true) on:change=move |event| set(aria_bool(event_target_checked(&event)))/> }.into_any(),
         };
-        view! { <label class="list-row"><span>{label}</span>{field}<small>{help}</small></label> }
+        view! { <label class="list-row"><span>{label}</span>{field}<small>{help}{why_not}</small></label> }
     };
     let groups = move || {
         // Each change sets the error, so the fields show the run's values even after a refusal.
         popover.error.track();
-        let mut settings =
-            playground.scenario_untracked().map(|scenario| dials::offered(&scenario)).unwrap_or_default();
+        let scenario = playground.scenario_untracked()?;
+        let mut settings = dials::offered(&scenario);
         settings.retain(|setting| matches!(setting.dial, Dial::Toggle(_) | Dial::Choice { .. }));
-        let group = |group: &[Setting]| view! { <p class="list-group">{group[0].heading}</p>{group.iter().cloned().map(row).collect_view()} };
-        settings.chunk_by(|one, next| one.heading == next.heading).map(group).collect_view()
+        let group = |group: &[Setting]| view! { <p class="list-group">{group[0].heading}</p>{group.iter().map(|setting| row(&scenario, setting)).collect_view()} };
+        Some(settings.chunk_by(|one, next| one.heading == next.heading).map(group).collect_view())
     };
     let open_details = move |_| {
         popover.word.set(None);

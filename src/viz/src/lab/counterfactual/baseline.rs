@@ -17,7 +17,7 @@ pub(super) struct Baseline {
     pub(super) run: Run,
     /// Whether something couldn't be drawn because it was behind.
     pub(super) is_awaited: bool,
-    /// Whether the run has hit a limit.
+    /// Whether the run has hit a limit, or used up its half of the memory.
     has_halted: bool,
 }
 
@@ -41,6 +41,11 @@ impl Baseline {
         self.run.simulated_until() + LAG_MAX < now && self.can_go_on()
     }
 
+    /// Whether it has stopped for good before a moment, so that there is nothing to compare with.
+    pub(super) fn stops_before(&self, now: Time) -> bool {
+        self.has_halted && self.run.simulated_until() < now
+    }
+
     /// Whether there is anything left to simulate.
     fn can_go_on(&self) -> bool {
         self.run.simulated_until() < self.run.end_time() && !self.has_halted
@@ -54,7 +59,7 @@ impl Baseline {
             }
             let before = self.run.simulated_until();
             self.run.seek((before + SLICE).min(to));
-            self.has_halted = self.run.simulated_until() == before;
+            self.has_halted = self.run.simulated_until() == before || self.run.is_large();
         }
         true
     }

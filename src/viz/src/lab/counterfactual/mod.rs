@@ -101,6 +101,11 @@ impl LabState {
         self.counterfactual().changes.borrow().iter().rev().filter(|change| change.at <= at).cloned().collect()
     }
 
+    /// Whether there is memory for a baseline. A run and its baseline each get half of what one run may use.
+    fn can_afford_baseline(&self) -> bool {
+        !self.with_run(|run| run.is_large())
+    }
+
     /// Returns the latest change that had been made by the cursor.
     pub(crate) fn latest_change(&self) -> Option<Rc<Change>> {
         self.changes_until(self.now()).into_iter().next()
@@ -123,7 +128,7 @@ impl LabState {
     /// Simulates the baseline up to the cursor, for as long as there is time. Returns whether it is still behind.
     pub(crate) fn advance_baseline(&self, is_out_of_time: impl Fn() -> bool) -> bool {
         let counterfactual = self.counterfactual();
-        let Some(change) = self.latest_change() else {
+        let Some(change) = self.latest_change().filter(|_| self.can_afford_baseline()) else {
             counterfactual.baseline.take();
             return false;
         };
@@ -137,16 +142,19 @@ impl LabState {
         is_behind
     }
 
-    /// Returns what the latest change has done by the cursor. It is `None` at the moment of an action, and while the
-    /// baseline catches up.
+    /// Returns what the latest change has done by the cursor. It is `None` at the moment of an action, while the
+    /// baseline catches up, and once either run is too large.
     pub(crate) fn compute_effect(&self) -> Option<Effect> {
         let (counterfactual, now) = (self.counterfactual(), self.now());
         counterfactual.caught_up.track();
-        let change = self.latest_change().filter(|change| change.last_at < now)?;
+        let change = self.latest_change().filter(|change| change.last_at < now && self.can_afford_baseline())?;
         if let Some((_, effect)) = counterfactual.effect.borrow().as_ref().filter(|(at, _)| *at == now) {
             return Some(effect.clone());
         }
         let mut baseline = counterfactual.baseline_of(&change)?;
+        if baseline.stops_before(now) {
+            return None;
+        }
         if baseline.is_far_behind(now) {
             baseline.is_awaited = true;
             return None;
@@ -203,6 +211,9 @@ impl LabState {
         if let Some((_, blame)) = counterfactual.blame.borrow().as_ref().filter(|(known, _)| *known == id) {
             return blame.clone();
         }
+        if !self.can_afford_baseline() {
+            return None;
+        }
         // An action has no cause in the run.
         let event = self.with_run(|run| run.event(id)).filter(|event| event.cause.is_some())?;
         let blame = self.changes_until(event.at).iter().take(BLAMED_CHANGES_MAX).find_map(|change| {
@@ -229,6 +240,9 @@ impl LabState {
         let stopped = self.compute_effect().and_then(|effect| effect.stopped_message);
         let period = stopped.as_ref().unwrap_or(&action).at..now;
         let mut events: Vec<EventView> = [action].into_iter().chain(stopped).collect();
+        if !self.can_afford_baseline() {
+            return Some((events, None));
+        }
         let mut baseline = counterfactual.baseline_of(&change)?;
         blame::look_ahead(&mut baseline.run, now);
         let settled = period.start..now - self.jitter();

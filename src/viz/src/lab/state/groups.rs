@@ -91,8 +91,8 @@ pub struct CutTools {
     pub picked_sides: ArcRwSignal<Option<Vec<Vec<ProcessId>>>>,
     /// The direction in which the sides will be cut.
     pub(crate) cut_direction: ArcRwSignal<CutDirection>,
-    /// The links that the stroke in progress would cut.
-    pub(crate) cut_preview: ArcRwSignal<Vec<(ProcessId, ProcessId)>>,
+    /// The sentence about what the stroke in progress would cut.
+    pub(crate) cut_preview: RefCell<String>,
 }
 
 /// What the lab tells the reader.

@@ -7,6 +7,7 @@ use core::cell::{Cell, RefCell};
 use std::sync::Arc;
 
 use labs::{Lab, LessonSentence, LessonText};
+use model::Op;
 use model::chart::{Chart, METRICS_WINDOW};
 use model::headline::Headline;
 use model::scenario::Scheduled;
@@ -16,7 +17,7 @@ use pictures::type_map::TypeMap;
 use reactive_graph::prelude::*;
 use reactive_graph::signal::{ArcRwSignal, ArcTrigger};
 use registry::Run;
-use sim::{EventId, ProcessId, Time};
+use sim::{Action, EventId, ProcessId, Time};
 
 use self::groups::{ChallengeState, CutTools, Details, Feedback, Focus, Playback, Sizes};
 pub(super) use self::groups::{Glide, JointAuthor, JointRole};
@@ -301,6 +302,10 @@ pub(crate) struct ControlHooks {
     pub(crate) is_lesson_run: fn(&LabState) -> bool,
     /// Whether any fault would be accepted now.
     pub(crate) accepts_faults: fn(&LabState) -> bool,
+    /// Returns why an action isn't offered now.
+    pub(super) objection_to: fn(&LabState, &Action<Op>) -> Option<String>,
+    /// Returns the sentence about the limit that has stopped the run, if the cursor is where it did.
+    pub(super) limit_notice: fn(&LabState) -> Option<String>,
     /// Finds the reader's changes in a new run.
     pub(super) record_changes: fn(&LabState),
     /// Returns what the reader's latest change has done.

@@ -7,7 +7,6 @@ use sim::{Initiator, ProcessId, Span};
 
 use super::{begun, leader, ms, parted, quiet, status};
 use crate::lab::comparison_targets::ComparisonTarget;
-use crate::lab::sides::sides_with_remaining_nodes;
 use crate::lab::state::{CutDirection, LabState};
 
 const A: ProcessId = ProcessId(0);
@@ -122,27 +121,21 @@ fn steps_lead_from_event_to_event_and_back() {
 fn sides_are_made_up_of_servers_and_clients_and_cut_apart() {
     let state = begun(quiet());
     let side = |ids: &[u8]| ids.iter().map(|&id| ProcessId(id)).collect::<Vec<_>>();
-    let cut_sides = || {
-        state.apply_picked_partition(sides_with_remaining_nodes(
-            &state.cut_tools.picked_sides.get().unwrap(),
-            &state.snapshot.get().view.nodes,
-        ));
-    };
     state.seek(ms(1_000));
     state.cut_tools.picked_sides.set(Some(Vec::new()));
-    cut_sides();
+    state.cut_picked_sides();
     assert_eq!(state.feedback.notice.get(), "Put at least one node on each side, then cut.");
     for id in [A, B, A, A, ProcessId(5)] {
-        state.on_process_clicked(id);
+        state.toggle_side(id);
     }
-    cut_sides();
+    state.cut_picked_sides();
     assert!(state.cut_tools.picked_sides.get().is_none(), "the tool is put away");
-    assert_eq!(state.snapshot.get().view.cuts[0].sides, [side(&[1, 0, 5]), side(&[2, 3, 4])]);
+    assert_eq!(state.snapshot.get().view.cuts[0].sides, [side(&[1, 0, 5]), side(&[2, 3, 4, 6])]);
     state.heal_last_cut();
     assert!(state.snapshot.get().view.cuts.is_empty());
     state.cut_tools.cut_direction.set(CutDirection::Onward);
     state.cut_tools.picked_sides.set(Some(vec![side(&[0])]));
-    cut_sides();
+    state.cut_picked_sides();
     let link = state.snapshot.get().view.links.iter().find(|l| (l.a, l.b) == (A, B)).cloned().unwrap();
     assert_eq!((link.a_to_b_cut, link.b_to_a_cut), (true, false));
 }

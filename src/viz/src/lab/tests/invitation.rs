@@ -28,7 +28,7 @@ fn whenever_the_invitation_is_accepted_the_sentence_is_true() {
         state.accept_invitation();
         assert!(!state.invites_cut() && state.playback.playing.get());
         assert!(sentence(&state).ends_with(
-            "*A* and *B*. Without a majority they can’t save a write, but the other three can elect a new leader."
+            "*A*, *B* and a client. Without a majority they can’t save a write, but the other three can elect a new leader."
         ));
 
         state.seek(ms(at + 100));

@@ -11,7 +11,10 @@ mod game;
 mod headline;
 mod invitation;
 mod joint;
+mod limits;
+mod offers;
 mod suggestions;
+mod typed_names;
 
 use labs::{Lab, Size};
 use model::testing::ms;
@@ -55,6 +58,20 @@ fn leader(state: &LabState) -> ProcessId {
         nodes.filter(|n| n.status.is_up_or_paused() && n.role == Role::Leader).map(|n| n.id).next()
     });
     leads.expect("somebody leads by then")
+}
+
+/// Returns the sentence under the picture, without markup.
+fn sentence(state: &LabState) -> String {
+    let html = crate::figure::status::render_status_line(state).into_string();
+    html.split('<').map(|piece| piece.split_once('>').map_or(piece, |(_, text)| text)).collect()
+}
+
+/// Quiet servers with these names, and one idle client that is linked to all.
+fn named<T: Into<String>>(names: impl IntoIterator<Item = T>) -> LabState {
+    let mut lab = quiet();
+    lab.scenario.nodes = names.into_iter().map(Into::into).collect();
+    lab.scenario.clients = vec![model::scenario::ClientConfig::idle("c1")];
+    begun(lab)
 }
 
 fn status(state: &LabState, id: ProcessId) -> Status {

@@ -26,30 +26,26 @@ pub(super) fn draw_path(handle: &LabHandle, points: &[Point]) {
 /// Shows what a stroke would cut.
 pub(super) fn preview(handle: &LabHandle, stroke: &Stroke, is_touch: bool) {
     let (snapshot, layout) = (handle.state.snapshot.get_untracked(), layout_of(&handle.state.facts()));
-    mark_links(handle, &plan_cut(&snapshot.view, &layout, stroke, is_touch).links);
+    let cut = plan_cut(&snapshot.view, &layout, stroke, is_touch);
+    mark_links(handle, &cut.links, handle.state.describe_planned_cut(&cut));
 }
 
 /// Removes the stroke and its preview.
 pub(super) fn clear(handle: &LabHandle) {
     draw_path(handle, &[]);
-    mark_links(handle, &[]);
+    mark_links(handle, &[], String::new());
 }
 
-/// Highlights links, and draws break marks where they would be cut.
-fn mark_links(handle: &LabHandle, cuts: &[(&LinkGeometry, Point)]) {
+/// Highlights links, draws break marks where they would be cut, and shows the cut's description.
+fn mark_links(handle: &LabHandle, cuts: &[(&LinkGeometry, Point)], description: String) {
     let state = &handle.state;
     let links: Vec<_> = cuts.iter().map(|(link, _)| (link.a, link.b)).collect();
     for_each_match(&handle.figure, "[data-link]", |link| {
         let ends = process_id_attribute(link, "data-a").zip(process_id_attribute(link, "data-b"));
         set_boolean_attribute(link, "data-would", ends.is_some_and(|ends| links.contains(&ends)));
     });
-    if state.cut_tools.cut_preview.with_untracked(|old| *old != links) {
-        state.cut_tools.cut_preview.set(links);
-        state.feedback.notice.set(match cuts.len() {
-            0 => String::new(),
-            1 => "Let go to cut this link, or drag back to cancel.".to_owned(),
-            n => ["Let go to cut these ", &n.to_string(), " links, or drag back to cancel."].concat(),
-        });
+    if state.cut_tools.cut_preview.replace(description.clone()) != description {
+        state.feedback.notice.set(description);
     }
     let marks = handle.find(".would").or_else(|| {
         let blade = handle.find(".blade")?;

@@ -25,7 +25,12 @@ pub(crate) fn dispatch(handle: &LabHandle, command: Command) -> bool {
     }
     state.feedback.notice.set(String::new());
     // The answer to "Why?" stays open only while the reader is using it.
-    let keeps_answer = matches!(command, Command::Tool(ToolCommand::AskWhy(_) | ToolCommand::GoToCause(..)));
+    let keeps_answer = matches!(
+        command,
+        Command::Tool(
+            ToolCommand::AskWhy(_) | ToolCommand::GoToCause(..) | ToolCommand::CloseWhy | ToolCommand::Escape
+        )
+    );
     if !keeps_answer && state.focus.why_event.get_untracked().is_some() {
         state.focus.why_event.set(None);
     }

@@ -7,7 +7,7 @@ use sim::{ProcessId, Span};
 use wasm_bindgen::JsCast;
 use web_sys::{Element, Event, KeyboardEvent};
 
-use super::{pointer, spans};
+use super::{pointer, prompts, spans};
 use crate::dom::events::{closest, process_id_attribute};
 use crate::figure::command::{Command, CoreCommand, DetailsCommand, ServerAction, ToolCommand};
 use crate::figure::handle::LabHandle;
@@ -22,22 +22,20 @@ pub(crate) fn on_key_down(handle: &LabHandle, event: &Event) {
     if e.meta_key() || e.alt_key() || (e.ctrl_key() && e.key() != "z") {
         return;
     }
-    if sides::cut_on_enter(handle, e) || spans::on_key(handle, e) {
-        e.prevent_default();
-        return;
-    }
     let on = |selector: &str| closest(e, selector).is_some();
     let key = e.key();
-    // A menu has its own keys.
-    if on(".menu") && key != "Escape" {
-        return;
-    }
-    // A focused control takes Space and Enter, and a field takes all keys but Escape.
-    let pressed = matches!(key.as_str(), " " | "Enter") && on("button, a, summary, input, select");
-    let typed = key != "Escape" && on("input, select, textarea");
+    // A field takes all keys but Escape, and a menu has its own.
+    let typed = key != "Escape" && on("input, select, textarea, .menu");
     // Character shortcuts can be turned off for the page (WCAG 2.1.4).
-    let off = key.len() == 1 && key != " " && crate::dom::page::shortcuts_are_disabled();
-    if !pressed && !typed && !off && handle_key(handle, e, &key) {
+    let off = key.chars().count() == 1 && key != " " && crate::dom::page::shortcuts_are_disabled();
+    let is_shortcut = !typed && !off;
+    // A focused control takes Space and Enter.
+    let pressed = matches!(key.as_str(), " " | "Enter") && on("button, a, summary");
+    if (is_shortcut && !e.ctrl_key() && prompts::on_key(handle, &key))
+        || sides::cut_on_enter(handle, e)
+        || spans::on_key(handle, e)
+        || (is_shortcut && !pressed && handle_key(handle, e, &key))
+    {
         e.prevent_default();
     }
 }
@@ -51,10 +49,6 @@ fn handle_key(handle: &LabHandle, e: &KeyboardEvent, key: &str) -> bool {
     }
     let state = &handle.state;
     let cutting = state.cut_tools.picked_sides.with_untracked(Option::is_some);
-    if cutting && let Some(id) = server_by_name(state, key) {
-        state.on_process_clicked(id);
-        return true;
-    }
     if matches!(key, " " | "Enter")
         && !cutting
         && let Some(thing) = closest(e, menu::MENU_TARGETS_SELECTOR)
@@ -65,18 +59,9 @@ fn handle_key(handle: &LabHandle, e: &KeyboardEvent, key: &str) -> bool {
     match key {
         "," | "<" => return seek_one_ms(handle, false),
         "." | ">" => return seek_one_ms(handle, true),
-        "X" => {
-            state.feedback.notice.set("Which link? Press the number of its other end.".to_owned());
-            return handle.figure.dataset().set("sever", "1").is_ok();
-        }
-        "Escape" => {
-            handle.figure.dataset().delete("sever");
-            if pointer::cancel_stroke(handle) {
-                return true;
-            }
-        }
+        "Escape" if pointer::cancel_stroke(handle) => return true,
         // These act on the focused process, unless another is selected.
-        "k" | "K" | "r" | "R" | "p" | "P" | "i" | "I" | "w" | "W" | "q" | "Q" | "m" => {
+        "k" | "K" | "r" | "R" | "p" | "P" | "i" | "I" | "w" | "W" | "q" | "Q" | "m" | "X" => {
             if let Some(id) = on_stage
                 && !matches!(state.focus.selection.get_untracked(), Selection::Process(_) | Selection::Event(_))
             {
@@ -84,6 +69,14 @@ fn handle_key(handle: &LabHandle, e: &KeyboardEvent, key: &str) -> bool {
             }
         }
         _ => {}
+    }
+    if matches!(key, "x" | "X") {
+        if key == "x" {
+            prompts::ask_for_side(handle);
+        } else {
+            prompts::ask_for_link(handle);
+        }
+        return true;
     }
     let Some(command) = command_for_key(state, key, e.ctrl_key()) else {
         return on_digit_key(handle, key, on_stage.is_some());
@@ -113,9 +106,7 @@ fn command_for_key(state: &LabState, key: &str, with_ctrl: bool) -> Option<Comma
         "[" => Tool::Slower.into(),
         "]" => Tool::Faster.into(),
         "z" if with_ctrl => Tool::Undo.into(),
-        "x" => Tool::ToggleSidePicker { picks_by_letters: true }.into(),
         "Enter" if is_picking_sides => Tool::CutSides.into(),
-        "n" | "N" if is_picking_sides => Tool::AddSide.into(),
         "k" | "K" => Tool::OnSelected(ServerAction::Crash).into(),
         "r" | "R" => Tool::OnSelected(ServerAction::Restart).into(),
         "p" | "P" if state.is_selected_server_paused() => Tool::OnSelected(ServerAction::Resume).into(),
@@ -183,29 +174,11 @@ fn seek_one_ms(handle: &LabHandle, on: bool) -> bool {
     true
 }
 
-/// Returns the server with this name, ignoring case.
-fn server_by_name(state: &LabState, name: &str) -> Option<ProcessId> {
-    let snapshot = state.snapshot.get_untracked();
-    snapshot.view.nodes.iter().find(|node| node.name.eq_ignore_ascii_case(name)).map(|node| node.id)
-}
-
-/// Handles a digit, which selects a process, toggles its side, or names the other end of a link to cut. Clients are
-/// numbered after the nodes.
+/// Handles a digit, which selects a process. Clients are numbered after the nodes.
 fn on_digit_key(handle: &LabHandle, key: &str, on_stage: bool) -> bool {
     let state = &handle.state;
     let Some(id) = key.parse().ok().and_then(|n: u8| n.checked_sub(1)).map(ProcessId) else { return false };
     let snapshot = state.snapshot.get_untracked();
-    let severs = handle.figure.dataset().get("sever").is_some();
-    if severs || state.cut_tools.picked_sides.with_untracked(Option::is_some) {
-        let clients = if severs { 0 } else { snapshot.view.clients.len() };
-        let exists = id.index() < snapshot.view.nodes.len() + clients;
-        if exists && severs {
-            toggle_link_to(handle, id);
-        } else if exists {
-            state.on_process_clicked(id);
-        }
-        return exists;
-    }
     let names = words::process_names(&snapshot.view);
     let Some(name) = names.get(id.index()) else { return false };
     menu::open_short(state, Selection::Process(id));
@@ -214,17 +187,6 @@ fn on_digit_key(handle: &LabHandle, key: &str, on_stage: bool) -> bool {
         focus_process(handle, id);
     }
     true
-}
-
-/// Cuts or heals the link from the selected node to this one.
-fn toggle_link_to(handle: &LabHandle, to: ProcessId) {
-    let state = &handle.state;
-    handle.figure.dataset().delete("sever");
-    menu::close_short(handle);
-    match state.selected_server().filter(|from| *from != to) {
-        Some(from) => handle.send(CoreCommand::ToggleLink(from.min(to), from.max(to))),
-        None => state.feedback.notice.set("Select the node at one end first.".to_owned()),
-    }
 }
 
 /// Moves the focus to the next node or client that is drawn, and the selection with it.

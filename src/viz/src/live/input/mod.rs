@@ -2,11 +2,13 @@
 
 mod blade;
 pub(crate) mod command;
+pub(super) mod double_press;
 mod drags;
 pub(crate) mod keys;
 pub(super) mod lasso;
 pub(super) mod moves;
 pub mod pointer;
+pub(super) mod prompts;
 pub(crate) mod spans;
 
 use web_sys::HtmlElement;

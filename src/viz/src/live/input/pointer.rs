@@ -1,4 +1,4 @@
-//! Pointer input on the stage: cut strokes, the lasso that picks a side, clicks, double clicks and long presses.
+//! Pointer input on the stage: cut strokes, the lasso that picks a side, clicks and long presses.
 
 use core::cell::{Cell, RefCell};
 use std::rc::Rc;
@@ -15,7 +15,7 @@ use web_sys::{Element, Event, MouseEvent, PointerEvent};
 
 use super::drags::{client_position, has_begun_drag, is_touch_event};
 use super::{blade, command, drags};
-use crate::dom::events::{Listener, closest, closest_process, process_id_attribute, with_current_figure};
+use crate::dom::events::{Listener, closest, process_id_attribute, with_current_figure};
 use crate::dom::page::document;
 use crate::figure::command::{Command, CoreCommand};
 use crate::figure::handle::LabHandle;
@@ -59,13 +59,8 @@ pub(super) fn listen(handle: &LabHandle) -> Vec<Listener> {
         long_press: RefCell::default(),
     });
     type Handle = fn(&LabHandle, &Rc<PointerState>, &Event);
-    let handlers: [(&'static str, Handle); 7] = [
+    let handlers: [(&'static str, Handle); 6] = [
         ("click", on_click),
-        ("dblclick", |handle, _, e| {
-            if let Some(id) = closest_process(e, "[data-node]").or_else(|| server_under_message(e)) {
-                handle.send(CoreCommand::CrashOrRestart(id));
-            }
-        }),
         ("contextmenu", on_context_menu),
         ("pointerdown", on_pointer_down),
         ("pointermove", on_pointer_move),
@@ -247,7 +242,9 @@ fn drag_for_target(handle: &LabHandle, e: &PointerEvent, thing: Selection) -> Op
     let is_free = (is_touch_event(e)
         && closest(e, ".can-move, [data-client], [data-playground] :not(.is-crowd) > * > [data-process]").is_none())
         || matches!(thing, Selection::Nothing | Selection::Link(..));
-    let ground = closest(e, ".stage-svg, .invitation").is_some() && is_free;
+    // A stroke that can't cut anyway is explained wherever it starts.
+    let is_in_vain = !state.allows_cuts() && closest(e, ".can-move, [data-playground]").is_none();
+    let ground = closest(e, ".stage-svg, .invitation").is_some() && (is_free || is_in_vain);
     let at = stage_position(handle, e).filter(|_| ground)?;
     Some(if state.allows_cuts() { Drag::Stroke(Stroke::starting_at(at), false) } else { Drag::InVain(at) })
 }
@@ -279,7 +276,8 @@ fn on_pointer_move(handle: &LabHandle, hand: &Rc<PointerState>, event: &Event) {
     match &mut *hand.drag.borrow_mut() {
         Drag::None => {}
         Drag::InVain(from) => {
-            if stage_position(handle, e).is_some_and(|at| means(from.distance(at))) {
+            if e.buttons() != 0 && stage_position(handle, e).is_some_and(|at| means(from.distance(at))) {
+                hand.ignores_next_click.set(true);
                 handle.state.feedback.notice.set("Dragging doesn’t cut links in this lab.".to_owned());
             }
         }

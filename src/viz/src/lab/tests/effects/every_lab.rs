@@ -93,7 +93,7 @@ impl Visit {
 
     fn apply(&mut self, action: Action<Op>) -> Option<Scenario> {
         let before = self.state.scenario.scenario();
-        self.state.refusal_for(&action).is_none().then(|| self.state.apply_action(action))?;
+        self.state.objection_to(&action).is_none().then(|| self.state.apply_action(action))?;
         self.accepted(before)
     }
 
