@@ -24,7 +24,7 @@ fn the_home_page_offers_routes_and_symptoms() {
         "Three ways in",
         "href=\"part/one/?route=short#here\">Or take 10 minutes</a>",
         "Two stops, 10\u{a0}min.",
-        "Two lessons, 40 min.",
+        "Two lessons, 40\u{a0}min.",
         "<a class=\"listed\" href=\"part/one/?route=short#here\"><b>1</b> <span>Stop &lt;1.1&gt;</span> <small>5 min",
         "<a href=\"part/two/#here\"><q>It broke</q>",
         // The third quarter of the first lesson, which takes half of the route chart.
