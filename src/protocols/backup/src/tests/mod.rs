@@ -21,7 +21,7 @@ use crate::log::{Entry, LogPosition};
 const M: ProcessId = ProcessId(3);
 const CLIENT: ProcessId = ProcessId(4);
 
-type MemberEffect = sim::EffectOf<BackupProcess>;
+type MemberEffect = EffectOf<BackupProcess>;
 
 /// One process in a cluster of three servers, a monitor and a client, with a simulated disk.
 struct Harness {

@@ -314,13 +314,13 @@ fn a_number_that_is_used_twice_makes_two_stores_differ() {
 }
 
 /// Boots one replica of three from a wiped disk.
-fn wiped_replica(by: StampKind) -> (Replica, Vec<sim::EffectOf<ClocksProcess>>) {
+fn wiped_replica(by: StampKind) -> (Replica, Vec<EffectOf<ClocksProcess>>) {
     let mut replica = Replica::new(A, 3, 4, Arc::new(stamping(by)), ReplicaDisk::default());
     let effects = step(&mut replica, Replica::start);
     (replica, effects)
 }
 
-fn step(replica: &mut Replica, act: impl FnOnce(&mut Replica, &mut Ctx<'_>)) -> Vec<sim::EffectOf<ClocksProcess>> {
+fn step(replica: &mut Replica, act: impl FnOnce(&mut Replica, &mut Ctx<'_>)) -> Vec<EffectOf<ClocksProcess>> {
     let (mut effects, now) = (Vec::new(), Time(5_000));
     act(replica, &mut Ctx::new(A, now, now, sim::KeyedRng::new(1), &mut effects));
     effects
@@ -329,8 +329,8 @@ fn step(replica: &mut Replica, act: impl FnOnce(&mut Replica, &mut Ctx<'_>)) -> 
 #[test]
 fn a_wiped_replica_asks_all_peers_twice_and_skips_to_unused_sequence_numbers() {
     let (mut replica, effects) = wiped_replica(StampKind::Lamport);
-    let asks = |effects: &[sim::EffectOf<ClocksProcess>], wanted: bool| {
-        let is_asked = |effect: &&sim::EffectOf<ClocksProcess>| matches!(effect, sim::Effect::Send { msg, .. } if matches!(&msg.body, MessageBody::StateTransfer(all) if all.wants_reply && all.is_second_recovery_round == wanted));
+    let asks = |effects: &[EffectOf<ClocksProcess>], wanted: bool| {
+        let is_asked = |effect: &&EffectOf<ClocksProcess>| matches!(effect, Effect::Send { msg, .. } if matches!(&msg.body, MessageBody::StateTransfer(all) if all.wants_reply && all.is_second_recovery_round == wanted));
         effects.iter().filter(is_asked).count()
     };
     assert_eq!(asks(&effects, false), 2);

@@ -29,7 +29,7 @@ use crate::server::FollowerProgress;
 const CLIENT: ProcessId = ProcessId(99);
 const OTHER: ProcessId = ProcessId(98);
 
-type MemberEffect = sim::EffectOf<RaftProcess>;
+type MemberEffect = EffectOf<RaftProcess>;
 
 /// A server, with its disk kept as the kernel would. It is A unless said otherwise.
 struct Bench {

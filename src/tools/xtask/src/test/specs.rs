@@ -15,6 +15,7 @@ use crate::system::programs;
 /// These need neither a site nor a browser.
 const SCRIPT_SPECS: &[&str] = &["format", "lint", "progress-store", "types"];
 const QUICK_TIER_SPECS: &[&str] = &[
+    "controls",
     "dropped",
     "each-protocol",
     "first-repair",
