@@ -179,9 +179,10 @@ describe('without a network', releaseOnly, () => {
     await site.close();
   });
 
-  test('versions change whole, when the reader wants it, and a host can take all back', async () => {
+  test('versions change whole, when the reader wants it, and a host can take all back', async (t) => {
     const folder = copy();
     const site = await serve('/', folder);
+    t.after(() => site.close().then(() => rmSync(folder, { recursive: true })));
     const { page, context } = await visit(browser, site.at(pages.lesson), { serviceWorkers: 'allow' });
 
     let version = 0;
@@ -221,15 +222,15 @@ describe('without a network', releaseOnly, () => {
     await until('the new text', title, (text) => text === 'Who leads?');
     await until('the new version alone', caches, (names) => names.length === 1 && names[0].endsWith(' 2'));
 
-    // A file is missing: the version before stays, whole, and the new one is tried again.
+    // A changed file is missing: the version before stays, whole, and the new one is tried again.
     publish('glossary/', 'Words, again');
-    renameSync(`${folder}/favicon.svg`, `${folder}/away.svg`);
+    renameSync(`${folder}/glossary`, `${folder}/away`);
     assert.equal(await look(page), 'redundant');
     await context.setOffline(true);
     await page.goto(site.at('glossary/'));
     assert.equal(await title(), 'Words');
     await context.setOffline(false);
-    renameSync(`${folder}/away.svg`, `${folder}/favicon.svg`);
+    renameSync(`${folder}/away`, `${folder}/glossary`);
     await page.goto(site.at(pages.lesson));
     await until('the new version alone', caches, (names) => names.length === 1 && names[0].endsWith(' 3'));
 
@@ -241,7 +242,5 @@ describe('without a network', releaseOnly, () => {
     await page.waitForLoadState('networkidle');
     assert.equal(await foot(page).getByText('offline').count(), 0);
     await context.close();
-    await site.close();
-    rmSync(folder, { recursive: true });
   });
 });
