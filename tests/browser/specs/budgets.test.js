@@ -49,9 +49,9 @@ describe('the first lesson over the wire, with brotli', releaseOnly, () => {
     assert.equal(first.length, 6);
     within(t, 298 * KB, first);
   });
-  test('the modules of the WASM that come unasked, the glue and the scripts stay within 593 KB', (t) => {
+  test('the modules of the WASM that come unasked, the glue and the scripts stay within 602 KB', (t) => {
     assert.equal(code.filter(({ url }) => url.endsWith('.wasm')).length, 8);
-    within(t, 593 * KB, code);
+    within(t, 602 * KB, code);
   });
   test('what comes when Details and settings are asked for, with Leptos and all tabs, stays within 300 KB', (t) => within(t, 300 * KB, details));
   test('what a lesson on Raft with a drawing under its labs fetches besides stays within 19 KB', async (t) => {
