@@ -29,6 +29,10 @@ describe('the playground', () => {
     const own = await openPlayground(browser, site.at('playground/'));
     const press = (name) => own.page.getByRole('button', { name, exact: true }).click();
     const { us, nodes } = await own.state();
+    const isOffered = () => own.page.getByRole('button', { name: 'Add a server' }).isEnabled();
+    await own.goTo(0);
+    await until('no offer without a leader', isOffered, (offered) => !offered);
+    await own.goTo(us / 1_000);
     await own.speed(1);
     await press('Add a server');
     await until('F to catch up and become a voter', () => own.root.locator('[data-log="F"] .is-known').allTextContents(), (cells) => cells.some((cell) => cell.startsWith('6 voters')));

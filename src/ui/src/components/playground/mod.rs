@@ -169,6 +169,12 @@ fn Toolbar(playground: Playground) -> impl IntoView {
                 title=format!("Move {direction} (Alt and an arrow key)") on:click=move |_| _ = playground.edit_or_show_error(|it| it.nudge_selected_process(x, y))><Icon name="right"/></button>
         }
     });
+    // Only a leader can change the membership. These buttons stay focusable, and a press says what to wait for.
+    let lacks_leader = Memo::new(move |_| {
+        playground.remounted.track();
+        playground.lab().is_ok_and(|lab| lab.state.snapshot.with(|snapshot| snapshot.leader().is_none()))
+    });
+    let is_waiting = move || lacks_leader.get().then_some("true");
     let add_server = move |_| _ = playground.edit_or_show_error(Playground::add_server);
     view! {
         <div class="says-note needs-script" data-own data-component>
@@ -188,10 +194,10 @@ fn Toolbar(playground: Playground) -> impl IntoView {
                 <span class="only-narrow">"Tap a word to change it, or a node to crash it. Drag a node away to slow its links."</span>
             </p>
             <button class="btn" type="button" data-undo hidden=move || playground.undo_stack.read().is_empty() on:click=undo>"Undo"</button>
-            <button class="btn says-add" type="button" hidden=move || !selection.read().can_add_server on:click=add_server>"Add a server"</button>
+            <button class="btn says-add" type="button" hidden=move || !selection.read().can_add_server aria-disabled=is_waiting on:click=add_server>"Add a server"</button>
             <div class="says-chosen" data-chosen role="group" aria-labelledby="chosen-name" hidden=move || selection.with(|it| !it.is_movable && !it.is_removable)>
                 <b class="nd" id="chosen-name" data-chosen-name translate="no">{move || selection.read().name.clone()}</b>
-                <button class="btn" type="button" hidden=move || !selection.read().is_removable on:click=press(Playground::remove_server)>"Remove"</button>
+                <button class="btn" type="button" hidden=move || !selection.read().is_removable aria-disabled=is_waiting on:click=press(Playground::remove_server)>"Remove"</button>
                 <span class="group" data-movable hidden=move || !selection.read().is_movable><span class="group-label">"Move"</span>{arrows.into_iter().collect_view()}</span>
                 <button class="btn is-quiet is-icon" type="button" aria-label="Done" title="Done" on:click=press(|it| it.select_process(None))><Icon name="ok"/></button>
             </div>
