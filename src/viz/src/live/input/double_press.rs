@@ -38,12 +38,15 @@ struct Presses {
 }
 
 /// Listens before anything else in the page does, because the second press can land outside the figure.
-pub(crate) fn listen(handle: &LabHandle) -> [Listener; 3] {
+pub(crate) fn listen(handle: &LabHandle) -> [Listener; 4] {
     let presses = Rc::new(Presses::default());
-    ["pointerdown", "pointerup", "click"].map(|kind| {
+    ["pointerdown", "pointerup", "click", "keydown"].map(|kind| {
         let (handle, presses) = (handle.clone(), Rc::clone(&presses));
-        Listener::capturing(&document(), kind, move |event| {
-            if kind == "click" { presses.on_click(&handle, &event) } else { presses.on_pointer(&handle, &event) }
+        Listener::capturing(&document(), kind, move |event| match kind {
+            "click" => presses.on_click(&handle, &event),
+            // Two presses with a key between them are separate, however quick.
+            "keydown" => drop(presses.last_click.take()),
+            _ => presses.on_pointer(&handle, &event),
         })
     })
 }
