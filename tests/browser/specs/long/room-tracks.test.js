@@ -34,7 +34,8 @@ describe('the stock tracks', () => {
     await button(lesson.locator('[aria-current]'), 'Ask everyone').click();
     for (const window of [projector, page]) await says(window.locator('.room-setting li'), /cache it for 20\ss/);
 
-    await lesson.locator('[data-section="by-hand"] h3 a').click();
+    // Leaving an open question takes a second press.
+    for (let presses = 0; presses < 2; presses += 1) await lesson.locator('[data-section="by-hand"] h3 a').click();
     await projector.locator('#by-hand').waitFor();
 
     await button(desk, 'All lessons').click();
