@@ -153,6 +153,9 @@ pub trait RunQueries {
     /// Returns whether the system works at the cursor. Of the requests that it has seen, only those from `since` on count.
     fn service(&self, since: Time) -> Service;
 
+    /// Returns how much the service has been disturbed up to the cursor, unless it can't tell and has had no request.
+    fn disruption(&self) -> Option<crate::view::service::Disruption>;
+
     /// Returns the words for the service.
     fn service_wording(&self) -> crate::words::ServiceWording;
 

@@ -200,6 +200,7 @@ impl<C: AnyConfig> Run<C> {
         fn responds_to(&self, action: &Action<Op>) -> bool;
         fn rejection_of(&self, request: &Action<Op>) -> Option<Sentence>;
         fn service(&self, since: Time) -> Service;
+        fn disruption(&self) -> Option<crate::view::service::Disruption>;
         fn service_wording(&self) -> crate::words::ServiceWording;
         fn faults_behind(&self, obstacle: &Obstacle, at: Time) -> Vec<EventView>;
         fn is_large(&self) -> bool;

@@ -7,7 +7,7 @@ use crate::invariants::InvariantViolation as _;
 use crate::op::OpRecord;
 use crate::protocol_view::BackgroundFaults as _;
 use crate::scenario::Scenario;
-use crate::service::disruption::DowntimeMeter;
+use crate::service::disruption::{DowntimeMeter, disruption_of};
 use crate::service::seen::is_failure;
 use crate::view::service::Disruption;
 use crate::words::{Names, Sentence};
@@ -71,7 +71,7 @@ pub(crate) fn screen<P: Narrate>(scenario: Scenario, protocol: P, query: Screeni
         _ => None,
     });
     Screening {
-        disruption: meter.finish(run.protocol(), world, failures.max()),
+        disruption: disruption_of(run.protocol(), world, meter.downtime(), failures.max()),
         violation,
         halted_by: world.halted_by(),
         simulated: world.now(),

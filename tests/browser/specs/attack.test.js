@@ -112,7 +112,7 @@ describe('an attack', () => {
     await root.locator('.control[data-key="regions.stock"] button').last().click();
     await verdict(root, /no longer shows the run/);
     await button(root, 'Attack again').click();
-    assert.match(await verdict(root, HELD), /^The promise held in 200 runs\. That’s evidence, not proof\.$/);
+    assert.match(await verdict(root, HELD), /^The promise held in 200 runs\. That’s evidence, not proof\. Meanwhile, .+\.$/);
     assert.equal(await checked(), 'Checked: The shop never sells more lamps than it has.');
 
     await root.locator('.control:not([data-key="regions.stock"]) button[aria-pressed="false"]').first().click();

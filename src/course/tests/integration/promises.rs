@@ -359,3 +359,16 @@ fn a_verdict_on_safety_says_how_often_the_service_stopped() {
     let (_, of_five) = verdict("protocol = 'raft'\nnodes = ['A', 'B', 'C', 'D', 'E']");
     assert!(of_five < of_two, "five servers were down for {of_five}, and two for {of_two}");
 }
+
+#[test]
+fn a_verdict_on_a_predicate_says_how_often_requests_failed() {
+    let lab = lab_target("15/oversold");
+    let (_, scenario) = lab.fixed().unwrap();
+    let (target, mut progress) = (AttackedLab { scenario, ..lab }, Progress::started(200));
+    attacks::run(&target, &target.default_options(), &mut |report| progress.add_report(report)).unwrap();
+    progress.add_report(Report::Finished);
+    let sentence = Verdict::of(&progress, &target, Voice::DEFAULT).sentence;
+    let start =
+        "The promise held in 200 runs. That’s evidence, not proof. Meanwhile, requests were refused or timed out in ";
+    assert!(sentence.starts_with(start), "{sentence}");
+}

@@ -4,7 +4,7 @@ use sim::{ProcessId, World};
 
 use crate::collections::members::Members;
 use crate::protocol_view::{ProtocolView, Reach, ReportsService as _, Supply};
-use crate::view::service::{Obstacle, Operation, Support};
+use crate::view::service::{Absence, Obstacle, Operation, Support};
 
 /// An operation, for one client or, with `None`, for the whole system.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -22,8 +22,10 @@ pub(crate) struct Access {
     /// Whether nothing is served, or none of the keys in use.
     pub(crate) is_out: bool,
     pub(crate) stopped_keys: Vec<String>,
-    /// The obstacle of the first share that isn't served, preferring one with a key in use.
+    /// The obstacle of a share that isn't served, preferring one with a key in use, and then an absent machine.
     pub(crate) obstacle: Option<Obstacle>,
+    /// The other machines whose absence stops a share.
+    pub(crate) also_absent: Vec<Absence>,
     pub(crate) support: Option<Support>,
     pub(crate) hope: Hope,
 }
@@ -128,7 +130,15 @@ impl Access {
         let stopped_keys: Vec<String> = blocked().flat_map(|(supply, _)| supply.keys.iter().cloned()).collect();
         let key_count: usize = supplies.iter().map(|supply| supply.keys.len()).sum();
         let open_shares = (answers.len() - blocked().count()) as u64;
-        let worst = blocked().find(|(supply, _)| !supply.keys.is_empty()).or_else(|| blocked().next());
+        let obstacle = blocked()
+            .min_by_key(|(supply, (obstacle, _))| (supply.keys.is_empty(), obstacle.absence().is_none()))
+            .map(|(_, (obstacle, _))| obstacle.clone());
+        let mut also_absent: Vec<Absence> = Vec::new();
+        for absence in blocked().filter_map(|(_, (obstacle, _))| obstacle.absence()) {
+            if obstacle != Some(Obstacle::Dependency(absence)) && !also_absent.contains(&absence) {
+                also_absent.push(absence);
+            }
+        }
         let margin = |support: &Support| match support {
             Support::Quorum { headcount, .. } => headcount.reached,
             _ => 0,
@@ -139,7 +149,8 @@ impl Access {
             all_shares: answers.len() as u64,
             is_out: open_shares == 0 || (key_count > 0 && stopped_keys.len() == key_count),
             stopped_keys: if open_shares == 0 { Vec::new() } else { stopped_keys },
-            obstacle: worst.map(|(_, (obstacle, _))| obstacle.clone()),
+            obstacle,
+            also_absent,
             support: answers.iter().filter_map(|answer| *answer.as_ref().ok()?).min_by_key(margin),
             hope: blocked().map(|(_, (_, hope))| *hope).max().unwrap_or(Hope::Surely),
         }

@@ -122,6 +122,7 @@ impl Track {
             self.outages.push(Outage {
                 client: self.subject.client,
                 obstacle,
+                also_absent: access.also_absent,
                 former_leader: self.leader,
                 is_startup: instant.at == Time::ZERO && is_usual,
                 ..Outage::new(self.subject.operation, instant.at, None)

@@ -12,7 +12,7 @@ use crate::playback::{BranchAndCausalityTools, BranchDivergence, Refusal, RunQue
 use crate::protocol_view::{AggregatedTraffic as _, FiguresAndScenes as _, LiveSettings as _, ReplicatedLog as _};
 use crate::record::Record;
 use crate::scenario::Scenario;
-use crate::view::service::{Obstacle, Service};
+use crate::view::service::{Disruption, Obstacle, Service};
 use crate::view::{
     BusinessImpact, CauseStep, Diagram, EventKind, EventView, Hop, ImpactQuery, LOG_CELLS_PER_QUERY_MAX, LogCell,
     LogEntryEvents, ServerRequests, Stall, View,
@@ -208,6 +208,10 @@ impl<P: Narrate> RunQueries for Simulation<P> {
 
     fn service(&self, since: Time) -> Service {
         self.service_since(since)
+    }
+
+    fn disruption(&self) -> Option<Disruption> {
+        self.disruption_so_far()
     }
 
     fn service_wording(&self) -> ServiceWording {

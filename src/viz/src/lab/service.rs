@@ -2,7 +2,7 @@
 
 use labs::Stake;
 use model::View;
-use model::view::service::{Loss, Obstacle, Service, ServiceNews};
+use model::view::service::{Loss, Obstacle, Reason, Service, ServiceNews};
 use model::view::{EventKind, EventView};
 use model::words::{Sentence, ServiceWording, say};
 use registry::Run;
@@ -86,12 +86,13 @@ impl ServiceReport {
     /// Lists the faults behind the trouble, and the event that ended it. A service that simply works needs no answer.
     pub(crate) fn explanation(&self, run: &Run, wording: &ServiceWording) -> Option<Explanation> {
         let failure = self.news.fact.seen.latest_failure.filter(|_| self.news.fact.is_troubled());
-        let of_obstacle = self.news.obstacle(self.now).and_then(|(obstacle, at)| {
+        let of_obstacle = self.news.reason(self.now).and_then(|Reason { obstacle, also_absent, at }| {
             // By themselves, the other absences would pass for the cause.
             let mut events = Some(run.faults_behind(obstacle, at)).filter(|faults| !faults.is_empty())?;
-            for absence in &self.news.fact.also_absent {
-                for fault in run.faults_behind(&Obstacle::Dependency(*absence), at) {
-                    events.insert(events.partition_point(|other| other.id < fault.id), fault);
+            for fault in also_absent.iter().flat_map(|absence| run.faults_behind(&Obstacle::Dependency(*absence), at)) {
+                // One cut can be behind several absences.
+                if let Err(place) = events.binary_search_by_key(&fault.id, |other| other.id) {
+                    events.insert(place, fault);
                 }
             }
             events.drain(..events.len().saturating_sub(FAULTS_MAX));

@@ -36,8 +36,7 @@ impl LabPromise {
         }
         if let Some(predicate) = self.promise.that.as_ref().filter(|_| verdict.broken.is_none()) {
             let polled = self.poll_predicate(scenario, predicate)?;
-            verdict =
-                RunVerdict { stopped: polled.stopped.or(verdict.stopped), disruption: verdict.disruption, ..polled };
+            verdict = RunVerdict { stopped: polled.stopped.or(verdict.stopped), ..polled };
         }
         Ok(verdict)
     }
@@ -102,12 +101,13 @@ impl LabPromise {
         let simulated_until = run.cursor_time();
         let stopped = undecided_reason.map(|reason| EarlyStop { at: simulated_until, reason });
         Ok(RunVerdict {
+            // It matters only if the promise is kept.
+            disruption: broken.is_none().then(|| run.disruption()).flatten(),
             broken,
             replay_scenario: None,
             stopped,
             simulated_until,
             event_count: event_count(&run),
-            disruption: None,
         })
     }
 

@@ -9,11 +9,14 @@ use crate::headline::Narrate;
 use crate::op::{Op, OpKind};
 use crate::protocol_view::{AggregatedTraffic as _, ProtocolView, Reach, ReplicatedLog as _, ReportsService as _};
 use crate::service::access::{Access, Hope, Subject, accesses};
+use crate::service::disruption::{disruption_of, measured_operation};
 use crate::service::forecast::{Outlook, forecast};
 use crate::service::history::History;
 use crate::service::{losses, seen};
 use crate::system::ReplicatedData;
-use crate::view::service::{Hitch, Obstacle, Operation, Outage, Service, ServiceFact, ServiceState, Support, Whole};
+use crate::view::service::{
+    Disruption, Hitch, Obstacle, Operation, Outage, Service, ServiceFact, ServiceState, Support, Whole,
+};
 
 /// A service that has stopped this often since the last action comes and goes.
 const UNSTABLE_OUTAGES_MIN: usize = 3;
@@ -83,6 +86,16 @@ impl<P: Narrate> Simulation<P> {
         let losses =
             if has_log { losses::find(history, world.now(), reach.servers(), leader, &slot_at) } else { Vec::new() };
         Service { facts, outages, partial_outages: self.partial_outages(), losses, servers: reach.servers() }
+    }
+
+    pub(super) fn disruption_so_far(&self) -> Option<Disruption> {
+        let (protocol, now) = (self.timeline.protocol(), self.timeline.now());
+        let stops = measured_operation(protocol).map_or_default(|main| self.stops_until(main, now));
+        let of_everyone = stops.iter().filter(|outage| outage.client.is_none() && !outage.is_startup);
+        let downtime = Span(of_everyone.map(|outage| outage.length(now).0).sum());
+        let ends = self.record().invoked_by(now).iter().filter_map(|record| record.completion.as_ref());
+        let failures = ends.filter(|(at, _)| *at <= now).map(|(_, outcome)| seen::is_failure(outcome));
+        disruption_of(protocol, self.timeline.world(), downtime, failures.max())
     }
 
     /// Returns the outages as they were known at a moment up to the frontier.
@@ -276,6 +289,7 @@ fn fact_of(access: &Access, outages: &[Outage], reach: &Reach) -> ServiceFact {
         client,
         since: since.filter(|_| access.is_out || state == ServiceState::Working),
         obstacle: access.obstacle.clone().map(|obstacle| obstacle.after_leader(former_leader, reach)),
+        also_absent: access.also_absent.clone(),
         support: access.support.filter(|_| state == ServiceState::Working),
         stopped_keys: access.stopped_keys.clone(),
         ..ServiceFact::new(operation, state)

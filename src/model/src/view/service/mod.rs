@@ -8,7 +8,7 @@ use serde::{Deserialize, Serialize};
 use sim::{EventId, OpId, ProcessId, Span, Time};
 
 pub use self::disruption::Disruption;
-pub use self::news::ServiceNews;
+pub use self::news::{Reason, ServiceNews};
 pub use self::obstacle::{Absence, Headcount, Hitch, MonitorTrouble, Obstacle, Population, Support, Trouble};
 use crate::collections::members::Members;
 use crate::op::Op;
@@ -57,7 +57,8 @@ pub struct ServiceFact {
     /// The time at which it last stopped or resumed, if that is known.
     pub since: Option<Time>,
     pub obstacle: Option<Obstacle>,
-    /// The other machines that are down or paused, where the protocol can't tell how much each of them matters.
+    /// The other machines whose absence stops a share of it. If the protocol can't tell how much each machine matters,
+    /// they are all that are down or paused.
     pub also_absent: Vec<Absence>,
     pub support: Option<Support>,
     /// The keys in use for which it has stopped, if it hasn't for all keys.
@@ -137,6 +138,8 @@ pub struct Outage {
     pub to: Option<Time>,
     /// The reason at its start.
     pub obstacle: Option<Obstacle>,
+    /// The other machines whose absence stopped a share of it then.
+    pub also_absent: Vec<Absence>,
     /// The server that led until it began.
     pub former_leader: Option<ProcessId>,
     /// The server whose election or promotion ended it.
@@ -247,6 +250,7 @@ impl Outage {
             from,
             to,
             obstacle: None,
+            also_absent: Vec::new(),
             former_leader: None,
             new_leader: None,
             ended_by: None,

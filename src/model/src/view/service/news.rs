@@ -2,7 +2,7 @@
 
 use sim::{ProcessId, Span, Time};
 
-use super::{Obstacle, Operation, Outage, Service, ServiceFact, ServiceState, Support, Whole};
+use super::{Absence, Obstacle, Operation, Outage, Service, ServiceFact, ServiceState, Support, Whole};
 
 /// The worst that is true of a service now or, if all is well, what has happened to it.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -26,6 +26,15 @@ pub struct ServiceNews {
     pub has_started_late: bool,
     /// Whether it is about a store behind servers that answer other clients by themselves.
     pub is_of_inner_store: bool,
+}
+
+/// All that is in the way of an operation.
+#[derive(Clone, Copy, Debug)]
+pub struct Reason<'a> {
+    pub obstacle: &'a Obstacle,
+    pub also_absent: &'a [Absence],
+    /// A time at which it held.
+    pub at: Time,
 }
 
 impl Service {
@@ -136,12 +145,19 @@ impl ServiceNews {
         }
     }
 
-    /// Returns the reason for the trouble, or else for the latest outage, with a time at which it held.
-    pub fn obstacle(&self, now: Time) -> Option<(&Obstacle, Time)> {
-        match self.past_outages.last() {
-            Some(outage) => Some((outage.obstacle.as_ref()?, outage.from)),
-            None => Some((self.fact.obstacle.as_ref()?, now)),
-        }
+    /// Returns the reason for the trouble, or else for the latest outage.
+    pub fn reason(&self, now: Time) -> Option<Reason<'_>> {
+        Some(match self.past_outages.last() {
+            Some(outage) => {
+                Reason { obstacle: outage.obstacle.as_ref()?, also_absent: &outage.also_absent, at: outage.from }
+            }
+            None => Reason { obstacle: self.fact.obstacle.as_ref()?, also_absent: &self.fact.also_absent, at: now },
+        })
+    }
+
+    /// Returns the total length of the past outages.
+    pub fn past_downtime(&self, now: Time) -> Span {
+        Span(self.past_outages.iter().map(|outage| outage.length(now).0).sum())
     }
 
     /// Whether nothing is wrong, and nothing has been. A machine that is down counts, unless the protocol can tell.

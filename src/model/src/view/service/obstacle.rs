@@ -255,6 +255,11 @@ impl Obstacle {
         Some(if is_shared { (*first).clone() } else { Self::ClientsCutOff { clients, servers, leader } })
     }
 
+    /// Returns the machine that doesn't answer, if that is all there is to it.
+    pub(crate) const fn absence(&self) -> Option<Absence> {
+        if let Self::Dependency(absence) = self { Some(*absence) } else { None }
+    }
+
     /// Whether it only keeps clients from servers that may well work.
     pub(crate) const fn is_about_clients(&self) -> bool {
         matches!(

@@ -81,18 +81,24 @@ impl ServiceWording {
         if let (Some(length), false) = (news.past_partial_outage.map(brief), has_catch) {
             let Topic { what, n } = topic_of(fact.operation);
             let some = if fact.operation == Operation::Processing { say!("partitions") } else { say!("keys") };
-            return say!(
-                service_stopped_in_part,
-                "For {length}, {what} stopped for some {some}, and {n|has|have} resumed"
-            );
+            return match news.past_downtime(now) {
+                Span::ZERO => say!(
+                    service_stopped_in_part,
+                    "For {length}, {what} stopped for some {some}, and {n|has|have} resumed"
+                ),
+                whole => say!(
+                    service_stopped_in_part_and_in_whole,
+                    "For {length}, {what} stopped for some {some}, and for {whole} of that for all. {n|It has|They have} resumed",
+                    whole = brief(whole),
+                ),
+            };
         }
         if let (Some(latest), false) = (news.past_outages.last(), has_catch) {
             if let Some(at) = latest.to.filter(|_| news.has_started_late).map(moment) {
                 let Topic { what, n } = self.topic(latest.operation, false, latest.client.as_slice());
                 return say!(service_has_started_late, "{what} {n|has|have} been possible since {at}");
             }
-            let total = Span(news.past_outages.iter().map(|outage| outage.length(now).0).sum());
-            return self.past(latest, news.past_outages.len(), total);
+            return self.past(latest, news.past_outages.len(), news.past_downtime(now));
         }
         let mut topic = self.topic(fact.operation, news.includes_reads, &news.affected);
         if news.is_of_inner_store && news.affected.is_empty() {
@@ -217,7 +223,9 @@ impl ServiceWording {
         let Topic { what, n } = self.topic(outage.operation, false, outage.client.as_slice());
         let (from, length) = (moment(outage.from), brief(outage.length(now)));
         let start = match &outage.obstacle {
-            Some(obstacle) => say!("At {from}, {what} {n|stops|stop}: {reason}", reason = self.obstacle(obstacle)),
+            Some(obstacle) => {
+                say!("At {from}, {what} {n|stops|stop}: {reason}", reason = self.reason(obstacle, &outage.also_absent))
+            }
             None => say!("At {from}, {what} {n|begins|begin} to fail"),
         };
         match outage.to {

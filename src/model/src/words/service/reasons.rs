@@ -2,7 +2,7 @@
 
 use super::ServiceWording;
 use crate::collections::members::Members;
-use crate::sentence::{Sentence, count, say, spell_number, verbatim};
+use crate::sentence::{Sentence, Separators, count, joined, say, spell_number, verbatim};
 use crate::view::service::{Absence, Headcount, Hitch, MonitorTrouble, Obstacle, Population, Support, Trouble};
 
 /// The highest number that is written as a word.
@@ -102,28 +102,31 @@ impl ServiceWording {
         }
     }
 
-    /// Words an obstacle, with the other machines that are down or paused.
+    /// Words an obstacle, with the other machines that are absent.
     pub(super) fn reason(&self, obstacle: &Obstacle, also_absent: &[Absence]) -> Sentence {
-        let (first, n) = (self.obstacle(obstacle), also_absent.len());
-        let others = self.servers(also_absent.iter().map(|absence| absence.process).collect());
-        let are_down = also_absent.iter().all(|absence| absence.trouble == Trouble::Down);
-        match (also_absent, obstacle) {
-            ([], _) => first,
-            (_, Obstacle::Dependency(Absence { trouble: Trouble::Down, .. })) if are_down => {
-                say!("{first}, and so {n|is|are} {others}")
-            }
-            _ => say!("{first}, and {others}", others = self.absences(also_absent)),
+        match obstacle {
+            _ if also_absent.is_empty() => self.obstacle(obstacle),
+            Obstacle::Dependency(first) => self.absences(&[&[*first], also_absent].concat()),
+            _ => say!("{first}, and {others}", first = self.obstacle(obstacle), others = self.absences(also_absent)),
         }
     }
 
-    /// Words one or more machines that are down or paused.
+    /// Words machines that are absent. Those with the same trouble share a clause.
     pub(super) fn absences(&self, absences: &[Absence]) -> Sentence {
-        let them = self.servers(absences.iter().map(|absence| absence.process).collect());
-        match absences {
-            [only] => self.absence(*only),
-            _ if absences.iter().all(|absence| absence.trouble == Trouble::Down) => say!("{them} are down"),
-            _ => say!("{them} aren't running"),
-        }
+        let alike = |trouble: Trouble| absences.iter().filter(move |absence| absence.trouble == trouble);
+        let firsts = absences.iter().filter(|absence| alike(absence.trouble).next() == Some(absence));
+        let clause = |first: &Absence| {
+            let processes: Members = alike(first.trouble).map(|absence| absence.process).collect();
+            let them = self.servers(processes);
+            match first.trouble {
+                _ if processes.len() == 1 => self.absence(*first),
+                Trouble::Down => say!("{them} are down"),
+                Trouble::Paused => say!("{them} are paused"),
+                Trouble::Slow => say!("{them} are slow"),
+                Trouble::CutOffFrom(other) => say!("{them} are cut off from {other}", other = self.name(other)),
+            }
+        };
+        joined(firsts.map(clause), &Separators { between: ", ", before_last: ", and " })
     }
 
     /// Returns the rule of the protocol that makes an obstacle one, if its own clause doesn't make that plain.
@@ -145,7 +148,7 @@ impl ServiceWording {
                 say!("Only [a leader] takes [writes], and the others wait for a timeout before they elect another")
             }
             Obstacle::NoLeader { .. } => {
-                say!("Only the [primary] takes [writes], and only the monitor can appoint another")
+                say!("Only the [primary] takes [writes], and only a monitor can appoint another")
             }
             Obstacle::LeaderOutOfReach { .. } => {
                 say!("The other servers don't pass [a request] on; they only point to the {role}", role = self.leader())

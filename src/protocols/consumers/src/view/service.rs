@@ -54,7 +54,8 @@ impl Consumers {
         let (broker_id, warehouse) = (self.layout.broker(), self.layout.warehouse());
         let consumer = |id: ProcessId| world.process(id).and_then(ConsumersProcess::consumer);
         let absence_of = |id: ProcessId| {
-            reach.halt_of(id).or_else(|| reach.absence(id, warehouse)).or_else(|| reach.absence(id, broker_id))
+            let across = |needed| reach.absence(needed, id).or_else(|| reach.halt_of(needed));
+            across(warehouse).or_else(|| across(broker_id))
         };
         let able: Members = self.layout.consumers().filter(|id| absence_of(*id).is_none()).collect();
         // A consumer finishes its batch without the broker, and through a rebalance.

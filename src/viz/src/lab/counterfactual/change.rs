@@ -3,9 +3,9 @@
 use check::hunt::changes_setting;
 use model::Op;
 use model::scenario::Scheduled;
-use model::view::{EventKind, EventView};
+use model::view::{ClientLane, EventKind, EventView};
 use registry::{Run, Scenario};
-use sim::{Action, Initiator, Span, Time};
+use sim::{Action, EventId, Initiator, Span, Time};
 
 /// Actions this close together are one change, such as the cuts of one stroke.
 const GROUPING_WINDOW: Span = Span::from_millis(50);
@@ -97,6 +97,18 @@ impl Change {
             events.retain(|event| event.kind != EventKind::ClientOp);
         }
         events
+    }
+
+    /// Returns the events in which clients began the requests that are part of it, such as an operator's commands.
+    pub(super) fn invocations(&self, lanes: &[ClientLane]) -> Vec<EventId> {
+        let is_asked = |lane: &&ClientLane| {
+            self.actions.iter().any(|action| matches!(action, Action::Request { to, .. } if *to == lane.process.into()))
+        };
+        let ops = lanes
+            .iter()
+            .filter(is_asked)
+            .flat_map(|lane| lane.latest_ops(self.last_at).take_while(|op| op.from >= self.at));
+        ops.map(|op| op.invoke_event).collect()
     }
 
     pub(crate) fn is_of_settings(&self) -> bool {

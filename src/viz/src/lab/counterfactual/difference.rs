@@ -117,9 +117,11 @@ impl<'a> Runs<'a> {
         let soon_violated = invariants.filter(|it| it.violation.is_some()).map(|it| it.name).collect();
         let (own, metrics) = (Side { view: run.brief_view(), overview: run.overview() }, run.metrics());
         let (other, baseline_metrics) = (Side { view, overview: baseline.overview() }, baseline.metrics());
-        let totals = |metrics: Option<&_>, lanes: &[ClientLane], to| {
-            metrics.map_or_else(|| Totals::of_lanes(lanes, from, to), |metrics| Totals::of_metrics(metrics, from, to))
+        let totals = |metrics: Option<&_>, lanes: &[ClientLane], left_out: &[EventId], to| match metrics {
+            Some(metrics) => Totals::of_metrics(metrics, from, to),
+            None => Totals::of_lanes(lanes, left_out, from, to),
         };
+        let own_requests = change.invocations(&own.overview.client_lanes);
         Self {
             change,
             vocabulary: &stake.people.phrases,
@@ -128,8 +130,8 @@ impl<'a> Runs<'a> {
             baseline_report,
             figures: story_figures(run, stake),
             baseline_figures: [before, figures, after],
-            totals: totals(metrics.as_ref(), &own.overview.client_lanes, now),
-            baseline_totals: moments.map(|at| totals(baseline_metrics.as_ref(), &other.overview.client_lanes, at)),
+            totals: totals(metrics.as_ref(), &own.overview.client_lanes, &own_requests, now),
+            baseline_totals: moments.map(|at| totals(baseline_metrics.as_ref(), &other.overview.client_lanes, &[], at)),
             own,
             baseline: other,
             soon_violated,
@@ -252,7 +254,7 @@ impl<'a> Runs<'a> {
         let outages = baseline.service.outages.iter().filter(|it| (it.operation, it.client) == (operation, client));
         let outages = outages.filter(|outage| !outage.is_startup && outage.to > Some(from));
         let downtime = Span(outages.map(|outage| outage.length(now).0).sum());
-        let own: u64 = news.past_outages.iter().map(|outage| outage.length(now).0).sum();
+        let own = news.past_downtime(now).0;
         let difference = match own.abs_diff(downtime.0) {
             gap if own > 0 && gap <= jitter.0 => Difference::SameDowntime,
             _ => Difference::Downtime { operation, client, baseline: downtime },
@@ -283,10 +285,6 @@ impl<'a> Runs<'a> {
     }
 
     fn stream(&self) -> Option<Difference> {
-        // A fleet serves no requests: the only ones are its operator's commands.
-        if self.report.news.fact.operation == Operation::Uptime {
-            return None;
-        }
         let measures: &[StreamMeasure] = match self.report.news.fact.state {
             // Few requests get as far as failing, because each of them waits.
             ServiceState::Stopped | ServiceState::Interrupted => &[StreamMeasure::Answered, StreamMeasure::Failed],

@@ -159,12 +159,12 @@ impl RequestDifference {
 }
 
 impl Totals {
-    /// Counts the requests that ended from `from` to `to`.
-    pub(super) fn of_lanes(lanes: &[ClientLane], from: Time, to: Time) -> Self {
+    /// Counts the requests that ended from `from` to `to`, except those that began in one of `left_out`.
+    pub(super) fn of_lanes(lanes: &[ClientLane], left_out: &[EventId], from: Time, to: Time) -> Self {
         let mut totals = Self::default();
         for op in lanes.iter().flat_map(|lane| lane.ops.iter_from(0)).filter(|op| op.from <= to) {
             let end = completion_by(op, to);
-            if end.is_some_and(|end| end.at < from) {
+            if end.is_some_and(|end| end.at < from) || left_out.contains(&op.invoke_event) {
                 continue;
             }
             totals.longest_wait = totals.longest_wait.max(end.map_or(to, |end| end.at).since(op.from));

@@ -345,7 +345,7 @@ fn one_of_several_machines_doesnt_get_all_the_blame() {
     let state = with_crashes("three-clocks", &[(20_000, "D")]);
     assert_eq!(
         sentence_at(&state, 25_000),
-        "Requests have stopped: D is down, and so are DNS and config. Since the crash of D, no request has succeeded; otherwise 4 would have."
+        "Requests have stopped: D, DNS and config are down. Since the crash of D, no request has succeeded; otherwise 4 would have."
     );
     assert_eq!(why(&state)[..3], ["The lesson crashes DNS", "The lesson crashes config", "You crash D"]);
     assert!(state.snapshot.get().overview.stalls.iter().flatten().any(|stall| stall.from == ms(20_000)));
@@ -431,7 +431,7 @@ fn a_long_stop_of_some_partitions_outweighs_a_short_one_of_all() {
     state.apply_action(Action::Pause(server(&state, "A").into()));
     assert_eq!(
         sentence_at(&state, 12_000),
-        "For 3.1 s, processing stopped for some partitions, and has resumed. 6 rows are duplicates; without the pause of A, it would be 0."
+        "For 3.1 s, processing stopped for some partitions, and for 340 ms of that for all. It has resumed. 6 rows are duplicates; without the pause of A, it would be 0."
     );
 }
 
@@ -507,4 +507,32 @@ fn an_operators_commands_arent_the_requests_of_a_fleet() {
         assert!(state.apply_action(Action::Request { to: operator.into(), op }));
     }
     assert_eq!(sentence_at(&state, 500), "The service is up: all five machines are running, and three are needed.");
+}
+
+#[test]
+fn each_consumer_that_stops_a_partition_is_named() {
+    let state = with_crashes("a-normal-day", &[(1_880, "A")]);
+    state.seek(ms(3_000));
+    state.apply_action(Action::Isolate(server(&state, "B").into()));
+    assert_eq!(
+        sentence_at(&state, 3_500),
+        "Processing has stopped: A is down, and B is cut off from DB. 8 orders have been processed; without your cut, it would be 9."
+    );
+    assert_eq!(why(&state), ["You crash A", "You cut B off from everything else"]);
+}
+
+#[test]
+fn a_stop_of_all_partitions_isnt_told_as_one_of_some() {
+    let state = with_crashes("the-dead-consumer", &[(750, "C")]);
+    state.seek(ms(1_200));
+    state.apply_action(Action::Isolate(server(&state, "A").into()));
+    let during = sentence_at(&state, 2_500);
+    state.crash_or_restart(server(&state, "C"));
+    assert_eq!(
+        [during, sentence_at(&state, 12_000)],
+        [
+            "Processing has stopped for 67% of the partitions: A is cut off from DB, and C is down. 8 orders have been processed; without your cut, it would be 11.",
+            "For 5.9 s, processing stopped for some partitions, and for 516 ms of that for all. It has resumed. 6 rows are duplicates; without the restart of C, it would be 0."
+        ]
+    );
 }
