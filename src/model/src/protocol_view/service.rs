@@ -56,6 +56,16 @@ pub trait ReportsService<P: Protocol> {
         None
     }
 
+    /// Returns whether a server is a spare that has never been put to work, so that it isn't missed.
+    fn is_in_reserve(&self, _server: ProcessId, _world: &World<P>) -> bool {
+        false
+    }
+
+    /// Returns the machines that follow the service's data without being its clients, and can't get any of it now.
+    fn left_behind(&self, _world: &World<P>, _reach: &Reach) -> Members {
+        Members::EMPTY
+    }
+
     /// Returns the whole report, if the system has no requests and keeps its own account.
     fn own_account(&self, _world: &World<P>, _reach: &Reach) -> Option<Service> {
         None

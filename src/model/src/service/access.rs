@@ -110,6 +110,7 @@ fn answer_for(client: ProcessId, supply: &Supply, reach: &Reach, reached: Member
         }
         _ if reached.is_empty() => isolation_of(client, reach),
         Ok(Some(support)) if let Some(leader) = support.leader() => Obstacle::LeaderOutOfReach { client, leader },
+        Ok(None | Some(Support::AnyServer)) => separation_of(client, supply.serving, reach),
         _ => Obstacle::QuorumOutOfReach { client, servers: reach.servers() },
     };
     Err((obstacle, if reaches_candidate { Hope::Perhaps } else { Hope::Never }))
@@ -118,9 +119,19 @@ fn answer_for(client: ProcessId, supply: &Supply, reach: &Reach, reached: Member
 /// Says why a client reaches no running server.
 fn isolation_of(client: ProcessId, reach: &Reach) -> Obstacle {
     let servers = reach.linked_to(client);
-    let only = servers.iter().next().filter(|_| servers.len() == 1);
-    let absence = reach.halt_of(client).or_else(|| reach.absence(client, only?));
+    let absence = reach.halt_of(client).or_else(|| absence_of_only(servers, client, reach));
     absence.map_or(Obstacle::ServersOutOfReach { client, servers }, Obstacle::Dependency)
+}
+
+/// Says why a client reaches other servers, but none of those that would each serve it by themselves.
+fn separation_of(client: ProcessId, serving: Members, reach: &Reach) -> Obstacle {
+    let cut_off = || Obstacle::ClientsCutOff { clients: vec![client], servers: reach.servers(), leader: None };
+    absence_of_only(serving.intersection(reach.linked_to(client)), client, reach)
+        .map_or_else(cut_off, Obstacle::Dependency)
+}
+
+fn absence_of_only(servers: Members, client: ProcessId, reach: &Reach) -> Option<Absence> {
+    reach.absence(client, servers.iter().next().filter(|_| servers.len() == 1)?)
 }
 
 impl Access {

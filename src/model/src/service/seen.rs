@@ -12,6 +12,8 @@ use crate::view::service::{Operation, Outage, Seen};
 const LATEST_MAX: usize = 20;
 /// After this many requests in a row have fared alike, those before them no longer matter.
 const CONCLUSIVE_STREAK: usize = 8;
+/// Under load, such a streak also has to last for this many windows.
+const CONCLUSIVE_WINDOWS: usize = 3;
 /// It takes this many failures in a row, with no success between them, to make an outage.
 const OUTAGE_FAILURES_MIN: u32 = 3;
 /// No request is overdue before this age, unless something is seen to be in its way.
@@ -114,9 +116,28 @@ const fn failures_in(window: &WindowCounts) -> u32 {
     window.refused_or_failed + window.timed_out + window.answered_late
 }
 
-/// Counts the last two seconds of the windows, which are those since some moment.
+/// Returns how many of the last windows count as the latest: two seconds of them, or fewer if all requests have fared
+/// alike since a turn. An average over both sides of that would pass for a share that is still failing, or still served.
+fn count_latest_windows(windows: &[WindowCounts]) -> usize {
+    let latest = &windows[windows.len().saturating_sub(MOVING_AVERAGE_WINDOWS)..];
+    let streak_without = |others: fn(&WindowCounts) -> u32, own: fn(&WindowCounts) -> u32| {
+        let streak = &latest[latest.iter().rposition(|window| others(window) > 0)? + 1..];
+        let [own_count, other_count] =
+            [own, others].map(|count| latest.iter().map(|it| u64::from(count(it))).sum::<u64>());
+        // At the rate of the whole period, the streak would have had this many others.
+        let expected =
+            streak.iter().map(|it| u64::from(own(it))).sum::<u64>() * other_count / (own_count + other_count);
+        (streak.len() >= CONCLUSIVE_WINDOWS && expected >= CONCLUSIVE_STREAK as u64).then_some(streak.len())
+    };
+    let successes_in = |window: &WindowCounts| window.answered_in_time;
+    streak_without(failures_in, successes_in)
+        .or_else(|| streak_without(successes_in, failures_in))
+        .unwrap_or(latest.len())
+}
+
+/// Counts the latest of the windows, which are those since some moment.
 pub(crate) fn of_windows(windows: &[WindowCounts]) -> Seen {
-    let (earlier, latest) = windows.split_at(windows.len().saturating_sub(MOVING_AVERAGE_WINDOWS));
+    let (earlier, latest) = windows.split_at(windows.len() - count_latest_windows(windows));
     let sum = |count: fn(&WindowCounts) -> u32| latest.iter().map(count).sum();
     let period = Span(METRICS_WINDOW.0 * latest.len() as u64);
     let mut seen = Seen {
@@ -191,6 +212,20 @@ mod tests {
     fn the_latest_requests_are_those_since_the_only_turn() {
         assert_eq!([latest(""), latest("SSS"), latest("SSSFF"), latest("FFFFS")], [0, 3, 2, 1]);
         assert_eq!([latest("SFSSF"), latest("SFSSSSSSSS"), latest(&"SF".repeat(30))], [5, 8, 20]);
+    }
+
+    #[test]
+    fn under_load_the_latest_requests_are_those_since_a_clear_turn() {
+        let latest = |counts: &[(usize, u32, u32)]| {
+            let stretch = |&(length, answered_in_time, timed_out): &(usize, u32, u32)| {
+                vec![WindowCounts { answered_in_time, timed_out, ..WindowCounts::default() }; length]
+            };
+            count_latest_windows(&counts.iter().flat_map(stretch).collect::<Vec<_>>())
+        };
+        assert_eq!(latest(&[(1, 100, 1_900), (16, 200, 0)]), 16, "a backlog has failed at once");
+        assert_eq!(latest(&[(14, 200, 0), (6, 0, 200)]), 6, "everything has begun to fail");
+        assert_eq!(latest(&[(10, 200, 0), (1, 200, 1), (19, 200, 0)]), 20, "failures are rare");
+        assert_eq!(latest(&[(18, 100, 100), (2, 200, 0)]), 20, "it is too early to tell");
     }
 
     #[test]

@@ -10,7 +10,7 @@ use registry::Run;
 use sim::{Span, Time};
 
 use super::service::{ServiceReport, wording_for};
-use super::story_figures::story_figures;
+use super::story_figures::{FigureKind, story_figures};
 
 /// The most machines whose differing states are listed.
 const MACHINES_MAX: usize = 3;
@@ -39,7 +39,9 @@ fn figures(runs: [&Run; 2], stake: &Stake) -> Option<Measure> {
     let pairs: Vec<_> =
         own.iter().filter_map(|it| Some([it, other.iter().find(|other| other.name() == it.name())?])).collect();
     let side = |side: usize| {
-        say!("{all}.", all = comma_list(pairs.iter().map(|pair| pair[side].phrase(&stake.people.phrases))))
+        let all = comma_list(pairs.iter().map(|pair| pair[side].phrase(&stake.people.phrases)));
+        // An amount begins with its author's words, which get no capital from us.
+        if pairs[0][side].kind == FigureKind::Amount { say!("So far, {all}.") } else { say!("{all}.") }
     };
     (!pairs.is_empty()).then(|| [0, 1].map(side))
 }

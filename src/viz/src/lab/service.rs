@@ -25,7 +25,7 @@ pub(crate) struct ShortAnswer {
     pub(crate) events: Vec<EventView>,
     /// The causes that aren't events. They follow the events.
     pub(crate) measurements: Vec<Sentence>,
-    /// Says that it wouldn't have happened without the reader's change.
+    /// Says whether it would have happened without the reader's change.
     pub(crate) conclusion: Option<Sentence>,
 }
 

@@ -18,12 +18,13 @@ impl LabState {
         let (measured, steps): (Vec<_>, Vec<_>) = steps.into_iter().rev().partition(CauseStep::is_measurement);
         let mut events: Vec<EventView> = steps.into_iter().map(|step| step.event).collect();
         let is_listed = |action: &EventView| events.iter().any(|event| event.id == action.id);
+        let excuse = self.excuse(id, &events);
         let blame = self.blame(id).filter(|blame| !blame.actions.iter().any(is_listed));
         // A stroke may cut many links, and the first stands for all.
         if let Some(action) = blame.as_ref().and_then(|blame| blame.actions.first()) {
             events.insert(events.partition_point(|event| event.id < action.id), action.clone());
         }
         let measurements = measured.into_iter().map(|step| step.event.text).collect();
-        ShortAnswer { events, measurements, conclusion: blame.map(|blame| blame.sentence) }
+        ShortAnswer { events, measurements, conclusion: blame.map(|blame| blame.sentence).or(excuse) }
     }
 }

@@ -18,6 +18,8 @@ const SEARCHED_EVENTS_MAX: usize = 20_000;
 const SEARCHED_REQUESTS_MAX: usize = 4;
 /// Under load, a machine is to blame if it has missed a message for at least every so many failures.
 const FAILURES_PER_LOST_MESSAGE: u32 = 2;
+/// The most cut links that are named beside another obstacle.
+const OTHER_CUTS_MAX: usize = 2;
 
 impl<P: Narrate> Simulation<P> {
     /// Returns the id of the first event after the cursor.
@@ -50,7 +52,7 @@ impl<P: Narrate> Simulation<P> {
         }
     }
 
-    /// Names the other machines that are down or paused, so that one of several doesn't get all the blame, and so that
+    /// Names the other machines that are down or paused, or cut off from a load, so that one of several doesn't get all the blame, and so that
     /// successes don't hide a machine whose work no client waits for. Those that were never up only set the scene.
     pub(super) fn add_other_absences(&self, fact: &mut ServiceFact, reach: &Reach) {
         let blamed = match &fact.obstacle {
@@ -59,12 +61,26 @@ impl<P: Narrate> Simulation<P> {
             _ => return,
         };
         let now = self.timeline.now();
-        let others =
-            reach.servers().iter().filter(|id| !blamed.contains(id) && !self.timeline.protocol().is_unused(*id));
+        let (protocol, world) = (self.timeline.protocol(), self.timeline.world());
+        let is_idle = |id: ProcessId| protocol.is_unused(id) || protocol.service().is_in_reserve(id, world);
+        let has_work = |id: ProcessId| !reach.servers().contains(id) || !is_idle(id);
+        let others = reach.servers().iter().filter(|id| !blamed.contains(id) && has_work(*id));
         let was_up = |absence: &Absence| {
             self.faults_of(&Obstacle::Dependency(*absence), now).last().is_some_and(|fault| fault.at > SETUP_ENDS_AT)
         };
         fact.also_absent = others.filter_map(|id| reach.halt_of(id)).filter(was_up).collect();
+        let missed = if fact.obstacle.is_some() { self.missed_messages(&fact.seen, reach) } else { Vec::new() };
+        let count_max = fact.also_absent.len() + OTHER_CUTS_MAX;
+        for (absence @ Absence { process, trouble }, _) in missed {
+            let Trouble::CutOffFrom(other) = trouble else { continue };
+            // Messages are lost in both directions of a link.
+            let is_named =
+                fact.also_absent.contains(&Absence { process: other, trouble: Trouble::CutOffFrom(process) });
+            let is_other = reach.servers().contains(process) && !blamed.contains(&process) && has_work(process);
+            if is_other && has_work(other) && !is_named && fact.also_absent.len() < count_max {
+                fact.also_absent.push(absence);
+            }
+        }
     }
 
     /// Returns a fault that the protocol gives as a cause of the failure.
@@ -108,17 +124,23 @@ impl<P: Narrate> Simulation<P> {
         absences
     }
 
-    /// Blames the machine that has missed the most messages lately, or else the protocol's bottleneck.
-    pub(super) fn obstacle_under_load(&self, seen: &Seen, reach: &Reach) -> Option<Obstacle> {
-        let (world, mut counts) = (self.timeline.world(), Vec::<(Absence, u32)>::new());
-        let lately = self.timeline.trace().between(world.now() - seen.period?, world.now());
+    /// Counts the messages that each absence has stopped or held up lately, under load.
+    fn missed_messages(&self, seen: &Seen, reach: &Reach) -> Vec<(Absence, u32)> {
+        let (now, mut counts) = (self.timeline.now(), Vec::<(Absence, u32)>::new());
+        let lately = seen.period.into_iter().flat_map(|period| self.timeline.trace().between(now - period, now));
         for absence in lately.filter_map(|event| absence_at(event, reach)) {
             match counts.iter_mut().find(|(known, _)| *known == absence) {
                 Some((_, count)) => *count += 1,
                 None => counts.push((absence, 1)),
             }
         }
-        let worst = counts.into_iter().max_by_key(|(_, count)| *count);
+        counts
+    }
+
+    /// Blames the machine that has missed the most messages lately, or else the protocol's bottleneck.
+    pub(super) fn obstacle_under_load(&self, seen: &Seen, reach: &Reach) -> Option<Obstacle> {
+        let world = self.timeline.world();
+        let worst = self.missed_messages(seen, reach).into_iter().max_by_key(|(_, count)| *count);
         let worst = worst.filter(|(_, count)| count * FAILURES_PER_LOST_MESSAGE >= seen.unserved());
         let protocol = self.timeline.protocol();
         // After a repair, the failures may be the outage's, beside a queue that delays nobody much.

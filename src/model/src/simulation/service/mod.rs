@@ -85,7 +85,14 @@ impl<P: Narrate> Simulation<P> {
         let has_log = P::DESCRIPTOR.replicated_data == ReplicatedData::Log;
         let losses =
             if has_log { losses::find(history, world.now(), reach.servers(), leader, &slot_at) } else { Vec::new() };
-        Service { facts, outages, partial_outages: self.partial_outages(), losses, servers: reach.servers() }
+        Service {
+            facts,
+            outages,
+            partial_outages: self.partial_outages(),
+            losses,
+            servers: reach.servers(),
+            left_behind: protocol.service().left_behind(world, &reach),
+        }
     }
 
     pub(super) fn disruption_so_far(&self) -> Option<Disruption> {

@@ -26,6 +26,8 @@ pub struct Service {
     pub losses: Vec<Loss>,
     /// The processes that aren't clients.
     pub servers: Members,
+    /// The machines that follow its data without being its clients, and get no updates although it works.
+    pub left_behind: Members,
 }
 
 /// Something that a system does for its users.

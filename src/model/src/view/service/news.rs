@@ -3,6 +3,7 @@
 use sim::{ProcessId, Span, Time};
 
 use super::{Absence, Obstacle, Operation, Outage, Service, ServiceFact, ServiceState, Support, Whole};
+use crate::collections::members::Members;
 
 /// The worst that is true of a service now or, if all is well, what has happened to it.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -18,6 +19,8 @@ pub struct ServiceNews {
     pub still_working: Option<Operation>,
     /// The clients that would be served, but are still trying a server that can't answer.
     pub searching: Vec<ProcessId>,
+    /// See [`Service::left_behind`].
+    pub left_behind: Members,
     /// The outages that have ended, for everyone or else for one client. Empty while there is trouble.
     pub past_outages: Vec<Outage>,
     /// For how long it didn't work for some of the data, if that has ended and was clearly longer than those outages.
@@ -60,6 +63,7 @@ impl Service {
         news.is_of_inner_store = has_requests && matches!(news.fact.operation, Operation::Writes | Operation::Reads);
         let is_searching = |fact: &&ServiceFact| fact.seen.is_searching && severity(fact) < OUT;
         news.searching = self.facts.iter().filter(is_searching).filter_map(|fact| fact.client).collect();
+        news.left_behind = self.left_behind;
         // Failures over years are a matter for statistics.
         if news.fact.state == ServiceState::Working && news.fact.operation != Operation::Uptime {
             news.past_outages = self.outages_ended_since(news.fact.operation, since);
@@ -138,6 +142,7 @@ impl ServiceNews {
             includes_reads: false,
             still_working: None,
             searching: Vec::new(),
+            left_behind: Members::EMPTY,
             past_outages: Vec::new(),
             past_partial_outage: None,
             has_started_late: false,
@@ -163,7 +168,7 @@ impl ServiceNews {
     /// Whether nothing is wrong, and nothing has been. A machine that is down counts, unless the protocol can tell.
     pub fn is_calm(&self) -> bool {
         let had_outage = !self.past_outages.is_empty() || self.past_partial_outage.is_some();
-        let is_whole = self.fact.also_absent.is_empty();
+        let is_whole = self.fact.also_absent.is_empty() && self.left_behind.is_empty();
         !self.fact.is_troubled() && is_whole && self.fact.seen.earlier_failures == 0 && !had_outage
     }
 }

@@ -60,7 +60,7 @@ pub enum Obstacle {
         client: ProcessId,
         servers: Members,
     },
-    /// Several clients are kept from the servers that work, each in its own way.
+    /// Clients are kept from the servers that work, in a way that no other obstacle describes.
     ClientsCutOff {
         clients: Vec<ProcessId>,
         servers: Members,

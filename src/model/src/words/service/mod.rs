@@ -6,9 +6,10 @@ mod seen;
 use sim::{ProcessId, Span, Time};
 
 use super::Names;
+use crate::collections::members::Members;
 use crate::sentence::{Argument as _, Sentence, brief, count, key, list, moment, say};
 use crate::view::service::{
-    Disruption, Loss, Operation, Outage, ServiceFact, ServiceNews, ServiceState, Support, Whole,
+    Disruption, Loss, Obstacle, Operation, Outage, ServiceFact, ServiceNews, ServiceState, Support, Whole,
 };
 
 /// The most clients or keys that a sentence names.
@@ -76,6 +77,24 @@ impl ServiceWording {
 
     /// Says whether the system works, and why or why not.
     pub fn news(&self, news: &ServiceNews, now: Time) -> Sentence {
+        let state = self.main_news(news, now);
+        let is_named = |id: &ProcessId| {
+            let blamed = news.fact.obstacle.iter().filter_map(Obstacle::absence);
+            blamed.chain(news.fact.also_absent.iter().copied()).any(|absence| absence.process == *id)
+        };
+        match news.left_behind.iter().filter(|id| !is_named(id)).collect() {
+            Members::EMPTY => state,
+            behind => {
+                let (who, n) = (self.servers(behind), behind.len());
+                say!(
+                    "{state}. {rest}",
+                    rest = say!(machines_are_left_behind, "{who} {n|gets|get} no updates", who = who, n = n)
+                )
+            }
+        }
+    }
+
+    fn main_news(&self, news: &ServiceNews, now: Time) -> Sentence {
         let fact = &news.fact;
         let has_catch = matches!(fact.support, Some(Support::Rivals { .. } | Support::Livelock));
         if let (Some(length), false) = (news.past_partial_outage.map(brief), has_catch) {

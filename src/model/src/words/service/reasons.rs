@@ -9,6 +9,7 @@ use crate::view::service::{Absence, Headcount, Hitch, MonitorTrouble, Obstacle, 
 const SPELLED_MAX: usize = 9;
 /// The most servers that a clause names.
 const NAMED_MAX: u8 = 4;
+const CLAUSES: &Separators = &Separators { between: ", ", before_last: ", and " };
 
 impl ServiceWording {
     pub fn obstacle(&self, obstacle: &Obstacle) -> Sentence {
@@ -107,12 +108,16 @@ impl ServiceWording {
         match obstacle {
             _ if also_absent.is_empty() => self.obstacle(obstacle),
             Obstacle::Dependency(first) => self.absences(&[&[*first], also_absent].concat()),
-            _ => say!("{first}, and {others}", first = self.obstacle(obstacle), others = self.absences(also_absent)),
+            _ => joined([self.obstacle(obstacle)].into_iter().chain(self.absence_clauses(also_absent)), CLAUSES),
         }
     }
 
-    /// Words machines that are absent. Those with the same trouble share a clause.
     pub(super) fn absences(&self, absences: &[Absence]) -> Sentence {
+        joined(self.absence_clauses(absences), CLAUSES)
+    }
+
+    /// Words machines that are absent. Those with the same trouble share a clause.
+    fn absence_clauses(&self, absences: &[Absence]) -> Vec<Sentence> {
         let alike = |trouble: Trouble| absences.iter().filter(move |absence| absence.trouble == trouble);
         let firsts = absences.iter().filter(|absence| alike(absence.trouble).next() == Some(absence));
         let clause = |first: &Absence| {
@@ -126,7 +131,7 @@ impl ServiceWording {
                 Trouble::CutOffFrom(other) => say!("{them} are cut off from {other}", other = self.name(other)),
             }
         };
-        joined(firsts.map(clause), &Separators { between: ", ", before_last: ", and " })
+        firsts.map(clause).collect()
     }
 
     /// Returns the rule of the protocol that makes an obstacle one, if its own clause doesn't make that plain.
@@ -234,7 +239,7 @@ impl ServiceWording {
         }
     }
 
-    fn servers(&self, members: Members) -> Sentence {
+    pub(super) fn servers(&self, members: Members) -> Sentence {
         if members.len() > NAMED_MAX {
             return say!("{number} [nodes]", number = members.len());
         }
@@ -288,6 +293,7 @@ impl ServiceWording {
             _ if clusters > 1 => {
                 say!("the [nodes] have split into {clusters} clusters that take each other for dead")
             }
+            n if n > NAMED_MAX => say!("some [nodes] list {n} running [nodes] as dead"),
             n => say!(
                 "{accused} {n|is|are} running, but some others list {n|it|them} as dead",
                 accused = self.servers(accused)

@@ -46,6 +46,14 @@ impl ReportsService<Self> for Coordination {
         self.layout.cashier_count > 0 && matches!(note, Note::Committed(..) | Note::SessionExpired)
     }
 
+    fn left_behind(&self, world: &World<Self>, reach: &Reach) -> Members {
+        let serving = self.store_supply(world, reach).serving;
+        // While the store serves nobody, that is the news.
+        let count = if self.has_script() || serving.is_empty() { 0 } else { self.layout.dynamic_price_shop_count };
+        let shops = (0..count).map(|nth| self.layout.shop_id(nth));
+        shops.filter(|shop| reach.reached_by(*shop).intersection(serving).is_empty()).collect()
+    }
+
     /// A new leader gives every session a whole timeout.
     fn recovery_time(&self) -> Span {
         self.raft.recovery_time() + Span(self.config.session_timeout.0 * 2)

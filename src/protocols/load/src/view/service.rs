@@ -1,4 +1,4 @@
-//! Which nodes are overloaded.
+//! Which nodes are overloaded, and which are only spares.
 
 use model::Op;
 use model::protocol_view::{AggregatedTraffic as _, Reach, ReportsService};
@@ -6,7 +6,7 @@ use model::view::ServerRequests;
 use model::view::service::Obstacle;
 use sim::{ProcessId, World};
 
-use crate::Load;
+use crate::{Load, LoadProcess};
 
 /// A queue that isn't full counts as overload only from this length on.
 const LONG_QUEUE: u32 = 5;
@@ -19,6 +19,12 @@ impl ReportsService<Self> for Load {
         let last_tier = overloaded.iter().map(|id| self.config.tier_of(*id)).max()?;
         let servers = overloaded.into_iter().filter(|id| self.config.tier_of(*id) == last_tier).collect();
         Some(Obstacle::Overloaded { servers })
+    }
+
+    fn is_in_reserve(&self, server: ProcessId, world: &World<Self>) -> bool {
+        let clients = world.processes().iter().flatten().filter_map(LoadProcess::client);
+        let entries = clients.flat_map(|client| &client.pool.nodes).filter(|node| node.id == server);
+        entries.map(|node| node.has_joined).max() == Some(false)
     }
 }
 

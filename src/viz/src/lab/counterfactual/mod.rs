@@ -14,6 +14,7 @@ use core::cell::{RefCell, RefMut};
 use std::rc::Rc;
 
 use check::GoalProgress;
+use model::view::EventView;
 use model::view::service::ServiceState;
 use model::words::{Sentence, ServiceWording};
 use reactive_graph::prelude::*;
@@ -218,6 +219,18 @@ impl LabState {
         let change = self.latest_change()?;
         let name = self.with_run(|run| Wording::of(&change, &change.events(run), &self.service_wording(run)).without());
         Some((self.tell(&name), change.baseline.clone()))
+    }
+
+    /// Says that an event would have happened anyway, if its causes list the latest change although it isn't to blame.
+    pub(super) fn excuse(&self, id: EventId, causes: &[EventView]) -> Option<Sentence> {
+        let event =
+            self.with_run(|run| run.event(id)).filter(|event| event.cause.is_some() && event.kind.is_notable())?;
+        let change = self.changes_until(event.at).into_iter().next().filter(|_| self.can_afford_baseline())?;
+        let actions = self.with_run(|run| change.events(run));
+        let is_listed = actions.iter().any(|action| causes.iter().any(|cause| cause.id == action.id));
+        let happens_anyway =
+            is_listed && blame::happens_anyway(&event, &change, &mut self.counterfactual().baseline_of(&change)?.run);
+        happens_anyway.then(|| Wording::of(&change, &actions, &self.with_run(|run| self.service_wording(run))).excuse())
     }
 
     /// Returns the latest of the reader's changes that an event wouldn't have happened without.

@@ -70,6 +70,11 @@ impl<'a> Wording<'a> {
         say!("{without}, this wouldn’t have happened.", without = self.without())
     }
 
+    /// Says that an event would have happened all the same.
+    pub(super) fn excuse(&self) -> Sentence {
+        say!("{without}, this would have happened too, sooner or later.", without = self.without())
+    }
+
     /// Says what would be different without the change.
     pub(super) fn describe(&self, difference: &Difference, vocabulary: &Vocabulary) -> Sentence {
         let without = self.without();

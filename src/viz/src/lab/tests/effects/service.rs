@@ -8,10 +8,10 @@ use reactive_graph::prelude::*;
 use sim::{Action, ProcessId, Span};
 
 use super::cases::{followers, sentence_at, server};
-use super::{effect, lab_named, lab_numbered};
+use super::{effect, lab_named, lab_numbered, opened};
 use crate::figure::status::render_full_status_line;
 use crate::lab::comparison_targets::ComparisonTarget;
-use crate::lab::fixture::playground_labs;
+use crate::lab::fixture::{course_labs, playground_labs};
 use crate::lab::service::ServiceReport;
 use crate::lab::state::LabState;
 use crate::lab::tests::{begun, leader};
@@ -256,10 +256,7 @@ fn compare_has_the_same_measures_on_both_sides() {
     assert_eq!(
         [of_gossip, summaries(&state)],
         [
-            [
-                "38 nodes are running, but some others list them as dead.",
-                "39 nodes are running, but some others list them as dead."
-            ],
+            ["Some nodes list 38 running nodes as dead.", "Some nodes list 39 running nodes as dead."],
             [
                 "Requests from one client have stopped, but not from 2 others: A is down. 11 really came. A counts: 5. The promise “Every visitor is counted once” holds.",
                 "Requests still go through: any running server answers by itself. 11 really came. A counts: 13. The promise “Every visitor is counted once” is broken."
@@ -534,5 +531,74 @@ fn a_stop_of_all_partitions_isnt_told_as_one_of_some() {
             "Processing has stopped for 67% of the partitions: A is cut off from DB, and C is down. 8 orders have been processed; without your cut, it would be 11.",
             "For 5.9 s, processing stopped for some partitions, and for 516 ms of that for all. It has resumed. 6 rows are duplicates; without the restart of C, it would be 0."
         ]
+    );
+}
+
+#[test]
+fn a_backlog_that_fails_at_a_repair_isnt_told_as_a_share_that_still_fails() {
+    let state = lab_named("one-box");
+    for (at, action) in [(4_000, Action::Pause as fn(_) -> _), (5_500, Action::Resume)] {
+        state.seek(ms(at));
+        state.apply_action(action(server(&state, "A").into()));
+    }
+    assert_eq!(
+        sentence_at(&state, 7_200),
+        "In the last 1.6 s, every request was answered in time, but not all earlier ones were served. Since your repair, 1,948 requests have failed or been late; otherwise 3,344 would have."
+    );
+}
+
+#[test]
+fn a_watcher_that_is_cut_off_is_named_although_the_store_works() {
+    let is_it = |lab: &Lab| (&*lab.id, lab.scenario.protocol.name()) == ("the-typo", "coordination");
+    let state = opened(course_labs().find(|block| is_it(&block.lab)).unwrap());
+    state.seek(ms(1_500));
+    state.apply_action(Action::Isolate(server(&state, "S3").into()));
+    state.seek(ms(2_500));
+    crash(&state, &["C"]);
+    assert_eq!(sentence_at(&state, 9_000), "Writes stopped for 196 ms, until D was elected. S3 gets no updates.");
+}
+
+#[test]
+fn spares_that_were_never_started_dont_count_as_down() {
+    let sentence = sentence_at(&with_crashes("the-autoscaler", &[(2_000, "A")]), 55_000);
+    assert!(sentence.contains(", and 6 nodes are down. "), "{sentence}");
+}
+
+#[test]
+fn a_cut_is_named_beside_an_overload() {
+    let state = lab_named("twice-the-machines");
+    state.seek(ms(3_000));
+    let shop = ProcessId(state.lab().scenario.nodes.len() as u8);
+    state.apply_action(Action::Cut { from: shop.into(), to: server(&state, "A").into(), both_ways: true });
+    assert_eq!(
+        sentence_at(&state, 14_000),
+        "In the last 2 s, 30% of requests failed or were late: H is overloaded, and A is cut off from Shop. Since your cut, 2,243 requests have failed or been late; otherwise 1,823 would have."
+    );
+}
+
+#[test]
+fn why_says_so_if_a_request_would_have_failed_without_the_fault_that_it_met() {
+    let state = with_crashes("the-crash", &[(920, "Queue")]);
+    state.seek(ms(7_800));
+    assert_eq!(
+        why(&state),
+        [
+            "You crash Queue",
+            "Ana's request to place order 1 has an unknown outcome",
+            "Without the crash of Queue, this would have happened too, sooner or later."
+        ]
+    );
+}
+
+#[test]
+fn a_client_that_is_cut_off_from_its_server_lacks_no_quorum() {
+    let state = lab_numbered("1-5");
+    state.seek(ms(1_000));
+    let ana = ProcessId(state.lab().scenario.nodes.len() as u8);
+    state.apply_action(Action::Cut { from: ana.into(), to: server(&state, "S").into(), both_ways: true });
+    let sentence = sentence_at(&state, 9_000);
+    assert!(
+        sentence.starts_with("Requests from Ana have stopped, but not from Ben and Cleo: S is cut off from Ana."),
+        "{sentence}"
     );
 }
