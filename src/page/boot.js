@@ -68,25 +68,30 @@ export const loadChunks = async names => {
 };
 /** The chunks that a lab needs to move. */
 const chunksOf = plate => [plate.dataset.code, plate.querySelector('[data-scene-chunk]').dataset.sceneChunk];
-/** Fetches them ahead of time. If that fails, it is tried again, and told, when the lab is mounted. */
-const prefetch = plate => chunksOf(plate).forEach(name => instantiate(name).catch(() => {}));
+/** The chunks that come before `controls` is attached to it. */
+const laterChunksOf = plate => [`${plate.dataset.code}_queries`, ...document.querySelector('[data-part="strip"], [data-part="work"]') ? ['drawings'] : []];
+/** Fetches chunks ahead of time. If that fails, it is tried again, and told, when they are needed. */
+const prefetch = names => names.forEach(name => instantiate(name).catch(() => {}));
 
-// The chunk `controls` is fetched once the first lab is mounted, and then what the page's other labs need.
 let controls;
-const complete = () => controls ??= load().then(async glue => {
+/** Registers the chunk `controls`, after a lab has had it compiled in pieces, and then fetches what other labs need. */
+const registerControls = async (glue, first) => {
+  if (first?.matches('[data-mounted]')) await inPieces(nth => glue.warm_up(first, nth)).catch(gaveUp);
+  glue.on_chunk_loaded('controls');
+  if (navigator.connection?.saveData) return;
+  for (const plate of document.querySelectorAll('[data-lab]')) prefetch([...chunksOf(plate), ...laterChunksOf(plate)]);
+};
+/** Completes the labs that are mounted, and another one that is about to be. None waits for a later lab's protocol. */
+const complete = (...coming) => load().then(async glue => {
   try {
-    const names = [...new Set([...document.querySelectorAll('[data-lab]')].map(plate => `${plate.dataset.code}_queries`))];
-    if (document.querySelector('[data-part="strip"], [data-part="work"]')) names.push('drawings');
+    const plates = [...document.querySelectorAll('[data-mounted][data-lab]'), ...coming];
+    const names = [...new Set(plates.flatMap(laterChunksOf))];
     await Promise.all([...names, 'controls'].map(instantiate));
     await loadChunks(names);
-    const first = document.querySelector('[data-mounted][data-lab]');
-    if (first) await inPieces(nth => glue.warm_up(first, nth)).catch(gaveUp);
-    glue.on_chunk_loaded('controls');
-    if (!navigator.connection?.saveData) document.querySelectorAll('[data-lab]').forEach(prefetch);
+    await (controls ??= registerControls(glue, plates[0]));
   } catch (error) {
     console.error(error);
-    controls = undefined;   // the next request tries again
-    glue.on_chunk_failed();
+    glue.on_chunk_failed();   // the next request tries again
   }
 });
 const tabs = [...document.querySelectorAll('meta[name^="app-tab_"]:not([name$="attack"])')].map(({ name }) => name.slice('app-'.length));
@@ -139,8 +144,10 @@ const mount = async (plate, lands = false) => {
   try {
     const opener = plate.hasAttribute('data-opener');
     // The playground decides which lab it holds, and mounts that itself.
-    if (opener) await (await Promise.all([loadChunks(['playground', ...chunksOf(plate)]), complete()]))[0].open_playground(loadChunks);
+    if (opener) await (await Promise.all([loadChunks(['playground', ...chunksOf(plate)]), complete(plate)]))[0].open_playground(loadChunks);
     const glue = await loadChunks(chunksOf(plate));
+    // The line would be idle while the lab opens.
+    prefetch([...laterChunksOf(plate), 'controls']);
     await inPieces(() => !plate.matches('[data-mounted]') && glue.open_lab(plate));
     const plays = asked.has(plate) && forget(plate);
     if (!opener) {
@@ -231,7 +238,7 @@ let landing;   // the plate that a link has led to
 due.then(() => {
   for (const plate of document.querySelectorAll('[data-lab]:not([data-mounted]), [data-board]')) if (plate !== landing) near.observe(plate);
   const first = document.querySelector('main [data-lab]');
-  if (first && isSoon(first) && !navigator.connection?.saveData) prefetch(first);
+  if (first && isSoon(first) && !navigator.connection?.saveData) prefetch(chunksOf(first));
 });
 
 /** A link to a run or to a moment names its plate, which is brought to life first, and into view. */
@@ -241,8 +248,8 @@ const land = async () => {
   if (!plate) return;
   near.unobserve(landing = plate);
   plate.scrollIntoView({ behavior: 'instant' });
-  prefetch(plate);
-  await complete().catch(() => {});   // if it can't be had, so is told when the lab is mounted
+  prefetch(chunksOf(plate));
+  await complete(plate).catch(() => {});   // if it can't be had, so is told when the lab is mounted
   await mounting.get(plate);   // or that would end last, and start the lesson's own run
   const revive = plate.querySelector('[data-do="revive"]');
   if (revive) revive.click(); else await mount(plate, true);

@@ -69,6 +69,8 @@ impl TestLab {
             withholds_answer: self.is_asked.get() && self.lesson_text.answer_time.is_some_and(|at| self.now() < at),
             invites_cut: false,
             playing: self.playing.get(),
+            is_animated: false,
+            reduces_motion: false,
             slowdown: self.lab.slowdown,
             is_playback_update: self.is_playback_update.get(),
             selection: self.selection.get(),

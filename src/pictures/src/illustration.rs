@@ -12,6 +12,7 @@ use model::words::Voice;
 use crate::canvas::line_path;
 use crate::facts::LabFacts;
 use crate::layout::{Arrangement, Layout, ProcessArea};
+use crate::motion::{Cue, Sprite};
 use crate::node::{self, NodeFlags};
 use crate::number::Coord;
 use crate::raw_html::RawHtml;
@@ -28,6 +29,12 @@ pub struct Illustration {
     pub legend_entries: Vec<(Html, String)>,
     /// Whether it has an axis with figures for the run's time.
     pub has_time_axis: bool,
+    /// What it has left out of an animated picture.
+    pub sprites: Vec<(Cue, Sprite)>,
+    /// The continuation of its marks that end at the cursor.
+    pub growth: Option<(Cue, Sprite)>,
+    /// Whether something in it moves that is no sprite.
+    pub needs_every_frame: bool,
     /// Always [`OVERLAY`].
     pub overlay: &'static Overlay,
 }

@@ -11,6 +11,7 @@ pub mod illustration;
 pub mod key;
 pub mod layout;
 pub mod message;
+pub mod motion;
 pub mod node;
 pub mod number;
 mod order;
@@ -25,6 +26,7 @@ pub mod stroke;
 #[cfg(not(target_arch = "wasm32"))]
 pub mod testing;
 pub mod timeline;
+mod timers;
 pub mod type_map;
 pub mod units;
 pub mod viewport;

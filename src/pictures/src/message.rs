@@ -18,8 +18,8 @@ pub(crate) const CROSS_PATH: &str = "M-4.5-4.5 4.5 4.5M4.5-4.5-4.5 4.5";
 /// The most cells drawn on a message. The rest are shown as a count.
 const CELLS_MAX: usize = 4;
 
-/// Draws a message in flight at `at`. Its direction never changes, so a frame only has to move it.
-pub fn draw_message(view: &MessageView, layout: &Layout, at: Point, picked: bool) -> Html {
+/// Draws a message in flight at `at`. Its direction never changes, so it only has to be moved.
+pub(crate) fn draw_message(view: &MessageView, layout: &Layout, at: Point, picked: bool) -> Html {
     let heading = direction_degrees(view, layout);
     let place = format!("translate({} {})", Coord(at.x), Coord(at.y));
     let tag = is_drawn_as_tag(&view.shape);
@@ -35,7 +35,7 @@ pub fn draw_message(view: &MessageView, layout: &Layout, at: Point, picked: bool
             (draw_message_shape(&view.shape, heading, is_bare))
             @if !tag {
                 path.msg-head d=(ARROWHEAD_PATH) transform={ "rotate(" (Coord(heading)) ") translate(" (Coord(reach + 5.0)) " 0)" } {}
-            } @else if !view.label.is_empty() && !is_bare {
+            } @else if has_words(view) && !is_bare {
                 (draw_message_label(&view.label, heading, layout))
             }
             @if picked { path.select d=(selection_brackets_path((reach + 6.0).clamp(15.0, 34.0), 6.0)) {} }
@@ -61,7 +61,7 @@ fn draw_moving_text(metrics: Metrics, style: TextStyle, anchor: Anchor, text: &s
 }
 
 /// Hashes a message's appearance, except for its position and its label's text.
-pub fn fingerprint_of(view: &MessageView, layout: &Layout, picked: bool) -> u64 {
+pub(crate) fn fingerprint_of(view: &MessageView, layout: &Layout, picked: bool) -> u64 {
     let epochs = match &view.shape {
         MessageShape::Entries(epochs) => {
             epochs.iter().fold(epochs.len() as u64, |all, epoch| fingerprint(&[all, *epoch]))
@@ -82,6 +82,11 @@ pub fn fingerprint_of(view: &MessageView, layout: &Layout, picked: bool) -> u64 
 
 fn direction_degrees(view: &MessageView, layout: &Layout) -> f32 {
     layout.position(view.from).direction_degrees(layout.position(view.to))
+}
+
+/// Whether a message has words that travel with it, where there is room for them.
+pub(crate) fn has_words(view: &MessageView) -> bool {
+    is_drawn_as_tag(&view.shape) && !view.label.is_empty()
 }
 
 const fn is_drawn_as_tag(shape: &MessageShape) -> bool {

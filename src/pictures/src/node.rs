@@ -1,19 +1,15 @@
-//! The parts of a process that all scenes share: its button, its classes and its timers.
-
-use core::f32::consts::TAU;
-use core::fmt::Write as _;
-use std::sync::LazyLock;
+//! The parts of a process that all scenes share: its button and its classes.
 
 use maud::{Html, html};
-use model::view::{MachineView, NodeView, Role, Status, TimerView, Verdict, View};
+use model::view::{MachineView, NodeView, Role, Status, Verdict, View};
 use model::words::Voice;
+use sim::Span;
 use sim::world::SLOWDOWN_UNIT;
-use sim::{Span, Time};
 
 use crate::canvas::fingerprint::{fingerprint, hash_point, hash_text};
 use crate::canvas::symbols::PERSON_PATH;
-use crate::layout::{Layout, TIMER_RADIUS};
-use crate::number::{Coord, sin_cos};
+use crate::layout::Layout;
+use crate::number::Coord;
 use crate::words;
 
 /// Returns an epoch's colour class. Six colours repeat, and epoch 0 has none.
@@ -55,8 +51,8 @@ pub struct NodeFlags {
     pub(crate) on_side: bool,
 }
 
-/// Hashes the appearance of a server's ring. Its timers' progress and its accessible name are left out, because they
-/// are updated in place.
+/// Hashes the appearance of a server's ring. Its timers' progress is left out, and so is its accessible name, which
+/// is updated in place.
 pub(crate) fn fingerprint_of(view: &NodeView, layout: &Layout, shown: NodeFlags) -> u64 {
     let flags =
         [view.election_timer.is_some(), view.heartbeat_timer.is_some(), shown.selected, shown.tab_stop, shown.on_side];
@@ -142,61 +138,6 @@ pub(crate) fn list_faults(view: &NodeView) -> Vec<String> {
     faults
 }
 
-fn sin_cos_of_turn(part: f32) -> (f32, f32) {
-    sin_cos(part * TAU)
-}
-
-/// Returns the arc for a timer's remaining time, clockwise from 12 o'clock.
-pub fn timer_arc_path(timer: TimerView, now: Time, radius: f32) -> String {
-    let left = timer_fraction_left(timer, now);
-    let (sin, cos) = sin_cos_of_turn(left);
-    let long = u8::from(left > 0.5);
-    format!("M0-{r}A{r} {r} 0 {long} 1 {} {}", Coord(radius * sin), Coord(-radius * cos), r = Coord(radius))
-}
-
-/// Returns the dash array for a timer's remaining time, on a bar of length 100.
-pub fn timer_dash_array(timer: TimerView, now: Time) -> String {
-    format!("{} 100", Coord(timer_fraction_left(timer, now) * 100.0))
-}
-
-/// Returns a timer's remaining time as a fraction of the full ring.
-pub fn timer_fraction_left(timer: TimerView, now: Time) -> f32 {
-    (timer.fires_at.since(now).0 as f32 / timer.max_duration.0.max(1) as f32).clamp(0.0, 0.998)
-}
-
-/// Returns the tick that marks where the current countdown started.
-pub fn timer_start_path(timer: TimerView) -> String {
-    let (sin, cos) =
-        sin_cos_of_turn((timer.fires_at.since(timer.set_at).0 as f32 / timer.max_duration.0.max(1) as f32).min(1.0));
-    let (a, b) = (TIMER_RADIUS - 3.0, TIMER_RADIUS + 4.0);
-    format!("M{} {}L{} {}", Coord(a * sin), Coord(-a * cos), Coord(b * sin), Coord(-b * cos))
-}
-
-/// Returns the paths of a leader's heartbeat ticks: elapsed, then remaining.
-pub fn heartbeat_tick_paths(timer: TimerView, now: Time) -> (&'static str, &'static str) {
-    let from =
-        HEARTBEAT_TICKS_PATH.bytes().enumerate().filter(|(_, byte)| *byte == b'M').nth(elapsed_tick_count(timer, now));
-    HEARTBEAT_TICKS_PATH.split_at(from.map_or(HEARTBEAT_TICKS_PATH.len(), |(at, _)| at))
-}
-
-/// The path of all ticks, clockwise from 12 o'clock.
-static HEARTBEAT_TICKS_PATH: LazyLock<String> = LazyLock::new(|| {
-    let mut path = String::new();
-    for i in 0..TICK_COUNT {
-        let (sin, cos) = sin_cos_of_turn(i as f32 / TICK_COUNT as f32);
-        let (a, b) = (TIMER_RADIUS, TIMER_RADIUS + 4.0);
-        let _ = write!(path, "M{} {}L{} {}", Coord(a * sin), Coord(-a * cos), Coord(b * sin), Coord(-b * cos));
-    }
-    path
-});
-
-const TICK_COUNT: usize = 20;
-
-pub fn elapsed_tick_count(timer: TimerView, now: Time) -> usize {
-    let full = timer.fires_at.since(timer.set_at).0.max(1) as f32;
-    (now.since(timer.set_at).0 as f32 / full * TICK_COUNT as f32) as usize
-}
-
 /// Draws a person, centred on the origin.
 pub(crate) fn draw_person_icon() -> Html {
     html! {
@@ -231,24 +172,5 @@ mod tests {
     #[test]
     fn hues_cycle_through_six() {
         assert_eq!([0, 1, 6, 7, 12, 13].map(epoch_class), ["t0", "t1", "t6", "t1", "t6", "t1"]);
-    }
-
-    #[test]
-    fn an_arc_is_as_long_as_what_is_left_of_the_timer() {
-        let timer =
-            TimerView { name: "election", set_at: Time(0), fires_at: Time(200_000), max_duration: Span(400_000) };
-        assert_eq!(
-            timer_arc_path(timer, Time(100_000), TIMER_RADIUS),
-            "M0-42A42 42 0 0 1 42 0",
-            "a quarter of the ring"
-        );
-        assert_eq!(timer_arc_path(timer, Time(200_000), TIMER_RADIUS), "M0-42A42 42 0 0 1 0 -42", "nothing");
-    }
-
-    #[test]
-    fn ticks_go_pale_as_the_heartbeat_comes_near() {
-        let timer = TimerView { name: "election", set_at: Time(0), fires_at: Time(50_000), max_duration: Span(50_000) };
-        let (gone, left) = heartbeat_tick_paths(timer, Time(25_000));
-        assert_eq!((gone.matches('M').count(), left.matches('M').count()), (10, 10));
     }
 }

@@ -3,6 +3,7 @@
 import { button, openRepair, repairs, script, scriptsOf, solutionOf, stages, verdict, write } from '../lib/attack.js';
 import { launch, visit } from '../lib/browser.js';
 import { mount } from '../lib/plate.js';
+import { openPlayground } from '../lib/playground.js';
 import { forEachLab, isChosen } from './course.js';
 import { serveBench } from './page.js';
 
@@ -30,6 +31,16 @@ for (let nth = 0; nth < 3; nth++) {
   await context.close();
 }
 tell('200 ten-second runs of five servers, with the loading of their code', times.sort((a, b) => a - b)[1], LAB_GOAL_MS);
+
+for (const [nodes, zones] of [[3, 0], [9, 3]]) {
+  const play = await openPlayground(browser, bench.site.at('playground/'));
+  await play.choose('nodes', `button[value="${nodes}"]`);
+  if (zones > 0) await play.choose('nodes', `[data-zones="${zones}"]`);
+  await play.page.keyboard.press('Escape');
+  const ms = await timed(button(play.root, 'What stops it?').first(), () => verdict(play.root.locator('.cuts'), /^Survives/));
+  tell(`What stops it?, for ${nodes} servers in ${zones || 'no'} zones, with the loading of its code`, ms, LAB_GOAL_MS);
+  await play.context.close();
+}
 
 const verdicts = [];
 await forEachLab(browser, bench.site, ':has(.to-attack)', async (page, { id, name }) => {

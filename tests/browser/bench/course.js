@@ -2,6 +2,7 @@
 
 import { visit } from '../lib/browser.js';
 import { lessons } from '../lib/site.js';
+import { skipQuestions } from './playing.js';
 
 const words = process.env.LESSONS?.split(',');
 
@@ -9,10 +10,10 @@ const words = process.env.LESSONS?.split(',');
 export const isChosen = (path) => !words || words.some((word) => (path || 'home').includes(word));
 
 /** Opens each lesson, skips its questions, and calls `measure` with the page and with each lab that matches a selector. */
-export async function forEachLab(browser, site, selector, measure) {
+export async function forEachLab(browser, site, selector, measure, options = {}) {
   for (const path of lessons().filter(isChosen)) {
-    const { page, context, record } = await visit(browser, site.at(path));
-    await page.locator('button[value=skip]').evaluateAll((buttons) => buttons.forEach((button) => button.click()));
+    const { page, context, record } = await visit(browser, site.at(path), options);
+    await skipQuestions(page);
     const labs = await page.locator(`figure.plate[data-lab]${selector}`).evaluateAll((figures) =>
       figures.map((figure) => ({
         id: figure.dataset.plate,

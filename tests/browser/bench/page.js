@@ -5,7 +5,7 @@ import { execFile } from 'node:child_process';
 import { createServer } from 'node:http';
 import { promisify } from 'node:util';
 import { fileURLToPath } from 'node:url';
-import { binary, pages, serve } from '../lib/site.js';
+import { binary, dist, pages, serve } from '../lib/site.js';
 
 const plate = async (file) => {
   const path = fileURLToPath(new URL(file, import.meta.url));
@@ -13,11 +13,11 @@ const plate = async (file) => {
 };
 
 /**
- * Serves the built site, and beside it a page `/bench/NAME/` for each lab file `NAME.toml` here: the head of a lesson
+ * Serves a built site, and beside it a page `/bench/NAME/` for each lab file `NAME.toml` here: the head of a lesson
  * with that lab as its body. `like` is a lesson with the same protocol and scene, unless that is Raft's.
  */
-export async function serveBench(labs) {
-  const site = await serve();
+export async function serveBench(labs, folder = dist) {
+  const site = await serve('/', folder);
   const made = {};
   for (const { name, like } of labs) {
     const lesson = await (await fetch(site.at(like ?? pages.lesson))).text();
@@ -42,6 +42,7 @@ export async function serveBench(labs) {
   return {
     at: (name) => `http://127.0.0.1:${port}/bench/${name}/`,
     site,
+    folder,
     close: async () => {
       server.closeAllConnections();
       await new Promise((closed) => server.close(closed));

@@ -12,16 +12,16 @@ export const DESKTOP = 1_500;
 /** How many times slower the slow phone is. */
 export const SLOWER = 4;
 
-/** The longest that a task may keep the page from answering. */
+/** Browsers report only tasks that are longer than this. */
 export const TASK_BUDGET_MS = 50;
 
-const categories = ['devtools.timeline', 'disabled-by-default-devtools.timeline', 'toplevel', 'v8'];
+const categories = ['devtools.timeline', 'disabled-by-default-devtools.timeline', 'disabled-by-default-devtools.timeline.frame', 'toplevel', 'v8'];
 
 /** Records a trace while `work` is done; gives its events. */
 export async function traced(browser, work) {
   const session = await browser.newBrowserCDPSession();
   const events = [];
-  session.on('Tracing.dataCollected', ({ value }) => events.push(...value));
+  session.on('Tracing.dataCollected', ({ value }) => value.forEach((event) => events.push(event)));
   await session.send('Tracing.start', { transferMode: 'ReportEvents', traceConfig: { includedCategories: categories } });
   await work();
   const complete = new Promise((done) => session.once('Tracing.tracingComplete', done));
@@ -37,14 +37,6 @@ export function ofPage(events) {
   if (!frame) throw new Error('the trace has no script of the page');
   return events.filter(({ pid, tid }) => pid === frame.pid && tid === frame.tid).sort((a, b) => a.ts - b.ts);
 }
-
-/** How long an event took its thread, in ms; the trace has µs. */
-export const took = ({ dur, tdur }) => (tdur ?? dur) / 1_000;
-
-/** The longest task of the page's thread, in ms. */
-export const longestTask = (events) => Math.max(0, ...ofPage(events)
-  .filter(({ ph, name }) => ph === 'X' && /RunTask$/.test(name))
-  .map(took));
 
 /** The value below which a share of the sorted ones lies. */
 export const at = (sorted, share) => sorted[Math.min(sorted.length - 1, Math.floor(sorted.length * share))];

@@ -13,9 +13,9 @@ const line = { offline: false, latency: 150, downloadThroughput: 1.6e6 / 8, uplo
 const VISITS = Number(process.env.VISITS ?? 3);
 
 /** The goals in ms. */
-const GOALS = { painted: 1_800, lives: 3_000, details: 1_000 };
+const GOALS = { painted: 1_800, lives: 3_000, complete: 4_000, task: 100, details: 1_000 };
 const visited = [
-  { what: 'home', path: pages.home, goals: { ...GOALS, task: TASK_BUDGET_MS } },
+  { what: 'home', path: pages.home, goals: GOALS },
   ...lessons().map((path) => ({ what: path.split('/')[1], path, goals: GOALS })),
 ].filter(({ path }) => isChosen(path));
 const columns = { painted: 'text painted', lives: 'lab lives', complete: 'is complete', task: 'longest task', details: 'details open' };
@@ -82,6 +82,8 @@ async function measure(browser, address) {
 }
 
 const [site, browser] = await Promise.all([serve(), launch()]);
+/** Another build, which is visited in turn with this one. */
+const other = process.env.AGAINST && await serve('/', process.env.AGAINST);
 const missed = [];
 try {
   const ms = (value) => (value > 0 ? `${value.toFixed(0)} ms` : `<= ${TASK_BUDGET_MS} ms`);
@@ -89,17 +91,21 @@ try {
   console.log();
   row('a first visit', Object.values(columns));
   for (const { what, path, goals } of visited) {
-    const all = [];
-    while (all.length < VISITS) all.push(await measure(browser, site.at(path)));
-    const median = (name) => at(all.map((times) => times[name]).sort((a, b) => a - b), 0.5);
+    const [all, others] = [[], []];
+    while (all.length < VISITS) {
+      all.push(await measure(browser, site.at(path)));
+      if (other) others.push(await measure(browser, other.at(path)));
+    }
+    const median = (name, visits = all) => at(visits.map((times) => times[name]).sort((a, b) => a - b), 0.5);
     row(what, Object.keys(columns).map((name) => ms(median(name))));
+    if (other) row('  the other build', Object.keys(columns).map((name) => ms(median(name, others))));
     for (const [name, goal] of Object.entries(goals)) {
       if (median(name) > goal) missed.push(`${what}, ${columns[name]}: ${ms(median(name))}, and the goal is ${ms(goal)}`);
     }
   }
 } finally {
   await browser.close();
-  await site.close();
+  await Promise.all([site.close(), other?.close?.()]);
 }
 for (const line of missed) console.log(`misses its goal: ${line}`);
 process.exitCode = missed.length > 0 ? 1 : 0;

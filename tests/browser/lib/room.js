@@ -11,13 +11,13 @@ import { binary, dist } from './site.js';
 const BASE = '/a/';
 
 /** Starts the server. `lead` is the address that it prints for the presenter. */
-export async function serveRoom() {
+export async function serveRoom(folder = dist) {
   let child;
   const server = {
     /** Starts it, on the port that it had before. */
     async start() {
       const port = server.lead ? new URL(server.lead).port : '0';
-      child = spawn(binary(), ['serve', dist, '--bind', '0.0.0.0', '--port', port, '--base', BASE], { stdio: ['ignore', 'pipe', 'inherit'] });
+      child = spawn(binary(), ['serve', folder, '--bind', '0.0.0.0', '--port', port, '--base', BASE], { stdio: ['ignore', 'pipe', 'inherit'] });
       let said = '';
       child.stdout.on('data', (chunk) => { said += chunk; });
       [, server.lead] = await until('the presenter’s address', () => /You lead the room from (\S+)\n/.exec(said), Boolean);

@@ -6,6 +6,7 @@ import { after, before, describe, test } from 'node:test';
 import { launch, until, visit } from '../lib/browser.js';
 import { bringToLife, mount } from '../lib/plate.js';
 import { dist, lessons, releaseOnly, serve } from '../lib/site.js';
+import { spots, stroke } from '../lib/strokes.js';
 
 const firstLesson = 'what-breaks/the-computer-you-didnt-know-existed/';
 /** The files that come after the first lab is mounted. */
@@ -84,6 +85,26 @@ describe('before the rest of its code has come', releaseOnly, () => {
     await plate.root.locator('[data-node]').first().click();
     release();
     await plate.root.locator('.chosen button').first().waitFor();
+  });
+
+  test('a stroke cuts as soon as the lab moves, and its description follows', async (t) => {
+    const { page, release } = await openWithout(t, 'agreement/electing-a-leader/', laterFiles);
+    const plate = await bringToLife(page, 'two-leaders');
+    const { A, B, C } = await spots(plate);
+    const y = (B.y + C.y) / 2;
+    await stroke(page, 'mouse', { x: B.x - 30, y }, { x: A.x + 160, y });
+    await plate.until('a cut', ({ links }) => links['A-E'] === 'both');
+    const sentence = plate.root.locator('[data-part="now"]');
+    await sentence.getByText('Your change is in effect').waitFor();
+    release();
+    await sentence.getByText(/^You /).waitFor();
+  });
+
+  test('a lab is complete without the protocols of later ones', async (t) => {
+    const { page, release } = await openWithout(t, 'operating-it/standing-still-safely/', /\/part-(backup|fleet)/);
+    await mount(page, 'the-checker');
+    release();
+    await mount(page, 'your-year');
   });
 
   test('a slider in the text keeps its value', async (t) => {

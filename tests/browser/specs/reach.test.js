@@ -260,18 +260,8 @@ describe('a lab within reach', () => {
         addedNodes.forEach((node) => (node.nodeType === Node.TEXT_NODE ? node.isConnected && wrap(node) : all(node)));
       })).observe(document.body, { subtree: true, childList: true, characterData: true });
     };
-    // The elements of messages are reused. Their order, and the hidden spares, depend on which frames were drawn.
-    const says = (plate) => plate.root.evaluate((live) => {
-      const root = live.cloneNode(true);
-      const messages = [...root.querySelectorAll('.stage-svg .msg')];
-      messages.forEach((message) => message.remove());
-      const shown = messages.filter((message) => message.getAttribute('display') !== 'none');
-      const parts = [...root.querySelectorAll('[data-part], .menu, [data-clock], [data-playhead]')];
-      return [
-        ...parts.map((part) => `${part.dataset.part ?? part.className}: ${part.textContent}`),
-        ...shown.map((message) => `message ${message.dataset.message}: ${message.textContent}`).sort(),
-      ].map((text) => text.replaceAll('~', ''));
-    });
+    const says = (plate) => plate.root.evaluate((root) => [...root.querySelectorAll('[data-part], .menu, [data-clock], [data-playhead]')]
+      .map((part) => `${part.dataset.part ?? part.className}: ${part.textContent}`.replaceAll('~', '')));
     const [plain, foreign] = await Promise.all([open(), open()]);
     await foreign.page.evaluate(translate);
     assert.ok(await foreign.page.locator('font font').count() > 100);

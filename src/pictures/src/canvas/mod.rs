@@ -31,6 +31,7 @@ pub(crate) use self::name::{split_letter_and_subscript, trailing_digits};
 use self::placement::Obstacles;
 pub use self::placement::{AnchorMemory, PlacedLabel};
 pub use self::plot::{Plot, Scale};
+pub(crate) use self::shapes::OpenEnds;
 pub use self::text::{Metrics, TextStyle};
 pub use self::wording::Wording;
 
@@ -41,6 +42,8 @@ pub struct Canvas {
     pub metrics: Metrics,
     /// Whether it has an axis with figures for the run's time.
     pub(crate) has_time_axis: bool,
+    /// Set if the marks that end at the cursor grow.
+    pub(crate) open_ends: Option<OpenEnds>,
     shape_markup: String,
     text_markup: String,
     obstacles: Obstacles,
@@ -56,6 +59,7 @@ impl Canvas {
             height,
             metrics,
             has_time_axis: false,
+            open_ends: None,
             shape_markup: String::new(),
             text_markup: String::new(),
             obstacles: Obstacles::default(),

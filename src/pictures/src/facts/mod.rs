@@ -51,6 +51,10 @@ pub struct LabFacts<'a> {
 
     /// Whether the lab is playing.
     pub playing: bool,
+    /// Whether the marks that only move are [sprites](crate::motion). Whoever sets it has to show them.
+    pub is_animated: bool,
+    /// Whether the reader has asked for reduced motion, so that a message stays in the middle of its way.
+    pub reduces_motion: bool,
     /// The factor by which playback is slower than real time.
     pub slowdown: u32,
     /// Whether only playback has changed the run since it was last drawn.

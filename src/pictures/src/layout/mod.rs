@@ -425,7 +425,11 @@ impl Layout {
 
     /// Returns a message's position at `now`. With `still` (reduced motion), it stays in the middle.
     pub fn message_position(&self, m: &MessageView, now: Time, still: bool) -> Point {
-        let part = if still { 0.5 } else { fraction_travelled(m, now) };
+        self.message_point(m, if still { 0.5 } else { fraction_travelled(m, now) })
+    }
+
+    /// Returns a message's position after a fraction of its trip.
+    pub(crate) fn message_point(&self, m: &MessageView, part: f32) -> Point {
         match &self.arrangement {
             Some(arrangement) => arrangement.message_point_at(m, part).unwrap_or_default(),
             None => self.point_on_link(m.from, m.to, part),

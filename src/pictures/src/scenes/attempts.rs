@@ -8,7 +8,7 @@ use model::words::{count_with_noun, say};
 use sim::Time;
 
 use super::scene_canvas::{Fill, SceneCanvas};
-use crate::canvas::{Anchor, Label, Priority, Scale, TextStyle, point};
+use crate::canvas::{Anchor, Label, Priority, Scale, TextStyle, line_path, point};
 use crate::number::Coord;
 use crate::scenes::scene::Scene;
 
@@ -33,6 +33,7 @@ impl Scene for AttemptsView {
         let width = canvas.width;
         let (top, bottom) = (82.0, canvas.height - 22.0);
         let axis = Scale::until(canvas.end, 0.0, width);
+        canvas.grow_along(&|at| axis.at_time(at));
         canvas.label(
             Label::new(TextStyle::MUTED, &[canvas.say(&say!("one line for each [request]"))])
                 .at(Anchor::start(point(0.0, top - 12.0))),
@@ -54,6 +55,8 @@ impl Scene for AttemptsView {
         let pitch = ((bottom - top) / self.requests.len().max(1) as f32).min(14.0);
         let (mut aborted, mut succeeded, mut running) = (String::new(), String::new(), String::new());
         let mut last_commit = None;
+        let draw_lines =
+            |hue: &str, d: &str| html! { path.attempts.(hue) d=(d) stroke-width=(Coord((pitch * 0.55).min(4.0))) {} };
         for (attempts, nth) in self.requests.iter().zip(0_u8..) {
             let y = top + pitch * (f32::from(nth) + 0.5);
             for attempt in attempts {
@@ -65,6 +68,7 @@ impl Scene for AttemptsView {
                     None => &mut running,
                 };
                 let _ = write!(path, "M{} {}h{}", Coord(from), Coord(y), Coord((to - from - 1.5).max(1.0)));
+                canvas.continue_mark(to, &|left| draw_lines("t0", &line_path(point(left, y), point(to, y))));
                 if let Some((_, true)) = attempt.end {
                     canvas.dot("solid t1", point(to + 1.0, y), (pitch * 0.6).clamp(2.0, 4.0));
                     last_commit = Some((point(to, y), attempts.len(), nth));
@@ -72,7 +76,7 @@ impl Scene for AttemptsView {
             }
         }
         for (hue, d) in [("is-fault", aborted), ("t1", succeeded), ("t0", running)] {
-            canvas.add_markup(html! { path.attempts.(hue) d=(d) stroke-width=(Coord((pitch * 0.55).min(4.0))) {} });
+            canvas.add_markup(draw_lines(hue, &d));
         }
         let half = self.requests.len() / 2;
         if let Some(end) = self.requests[..half]

@@ -47,6 +47,7 @@ pub(super) fn draw(canvas: &mut SceneCanvas<'_>, view: &ServicesView) {
     let callees = canvas.desktop_or_phone(122.0, 88.0).max(caller + 22.0 + widest);
     let left = callees + widest.max(24.0) + canvas.desktop_or_phone(30.0, 20.0);
     let chart = Chart { axis: Scale::until(canvas.end, left, canvas.width), row_spacing: pitch, orders_y: y_of(rows) };
+    canvas.grow_along(&|at| chart.axis.at_time(at));
     canvas.draw_service(front, point(caller, top), radius, "is-plain", "");
     let call = |canvas: &mut SceneCanvas<'_>, callee, y: f32| {
         let (from, to) =

@@ -13,6 +13,7 @@ mod deployment;
 mod designs;
 mod fan;
 mod gossip;
+mod growth;
 mod keys;
 mod lanes;
 mod machines;

@@ -13,10 +13,12 @@ use model::view::BusinessImpact;
 use model::words::{Name, Sentence};
 use sim::{ProcessId, Time};
 
+use super::growth::Growth;
 use crate::canvas::{Anchor, Canvas, Label, Point, Rect, TextStyle, point};
 use crate::facts::LabFacts;
 use crate::illustration::{Illustration, OVERLAY};
 use crate::layout::{Arrangement, ProcessArea, Route};
+use crate::motion::{Cue, Sprite};
 use crate::number::Coord;
 use crate::viewport::Viewport;
 use crate::words::process_names;
@@ -31,6 +33,11 @@ pub(super) struct SceneCanvas<'a> {
     pub(super) arrangement: Arrangement,
     /// The badges of crashes and pauses, which lie over all other marks.
     pub(super) badges: Vec<Html>,
+    /// The marks that are left out of an animated picture.
+    pub(super) sprites: Vec<(Cue, Sprite)>,
+    pub(super) growth: Option<Growth>,
+    /// Whether something moves between events that can't be a sprite. That makes a playing lab several times as costly.
+    pub(super) needs_every_frame: bool,
     names: Vec<String>,
     canvas: Canvas,
     legend_entries: Vec<(Html, String)>,
@@ -105,6 +112,9 @@ impl<'a> SceneCanvas<'a> {
             is_narrow: frame.is_narrow(),
             arrangement,
             badges: Vec::new(),
+            sprites: Vec::new(),
+            growth: None,
+            needs_every_frame: false,
             names,
             canvas: frame.canvas(),
             legend_entries: Vec::new(),
@@ -115,6 +125,7 @@ impl<'a> SceneCanvas<'a> {
         for badge in core::mem::take(&mut self.badges) {
             self.canvas.add_markup(badge);
         }
+        let growth = self.take_growth();
         let (memory, has_time_axis) = (self.facts.anchor_memory("scene"), self.canvas.has_time_axis);
         let markup = html! { g.illustration { (self.finish(&mut memory.borrow_mut())) } }.into_string();
         Illustration {
@@ -122,6 +133,9 @@ impl<'a> SceneCanvas<'a> {
             markup,
             legend_entries: self.legend_entries,
             has_time_axis,
+            sprites: self.sprites,
+            growth,
+            needs_every_frame: self.needs_every_frame,
             overlay: &OVERLAY,
         }
     }

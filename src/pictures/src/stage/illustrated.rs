@@ -6,6 +6,7 @@ use model::view::{ClientView, NodeView};
 use super::{Layer, Layers, Picture};
 use crate::canvas::Canvas;
 use crate::canvas::fingerprint::{fingerprint, hash_point, hash_text};
+use crate::motion::CueSink;
 use crate::node;
 
 pub(super) static LAYERS: Layers = [
@@ -19,6 +20,12 @@ pub(super) static LAYERS: Layers = [
     Layer::LOSSES,
     Layer::empty("counts"),
 ];
+
+pub(super) fn cue_sprites(pic: &Picture, sink: CueSink<'_>) {
+    for (cue, sprite) in &pic.sprites {
+        sink(*cue, &|| sprite.clone());
+    }
+}
 
 fn illustration_keys(pic: &Picture) -> Vec<(u32, u64)> {
     pic.illustration.iter().map(|(markup, _)| (0, hash_text(markup))).collect()

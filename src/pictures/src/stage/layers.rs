@@ -26,7 +26,7 @@ pub type Layers = [Layer; 9];
 /// The index of the streams in [`Layers`].
 pub const STREAMS_LAYER: usize = 3;
 /// The index of the logs, or of an illustration.
-pub const LOGS_LAYER: usize = 4;
+pub(super) const LOGS_LAYER: usize = 4;
 /// The index of the clients.
 pub(super) const CLIENTS_LAYER: usize = 5;
 /// The index of the nodes.

@@ -9,6 +9,7 @@ mod illustrated;
 mod items;
 mod layers;
 mod links;
+mod moving;
 mod network;
 mod sides;
 #[cfg(test)]
@@ -22,11 +23,11 @@ use model::system::ReplicatedData;
 use model::view::{ClientView, NodeView, REPLICAS_MAX};
 use model::words::Voice;
 use registry::Scenario;
-use sim::{ProcessId, Span};
+use sim::{ProcessId, Span, Time};
 
 pub use self::items::DrawnItems;
-use self::layers::CLIENTS_LAYER;
-pub use self::layers::{LOGS_LAYER, Layer, Layers, NODES_LAYER, STREAMS_LAYER};
+use self::layers::{CLIENTS_LAYER, LOGS_LAYER};
+pub use self::layers::{Layer, Layers, NODES_LAYER, STREAMS_LAYER};
 use self::links::unbatched_link_indexes;
 pub use self::network::{draw_rows_without_network, draw_static_stage, install_network};
 pub use self::sides::describe_availability;
@@ -36,13 +37,14 @@ use crate::client::Person;
 use crate::facts::LabFacts;
 use crate::illustration::{self, Illustration, Overlay};
 use crate::layout::{Layout, LinkGeometry, MAP_ARRANGEMENT, ProcessArea};
+use crate::motion::{Cue, CueSink, Sprite};
 use crate::number::Coord;
 use crate::raw_html::RawHtml;
 use crate::scenes::replicas::ReplicaScene;
 use crate::scenes::ring::{RingScene, queues};
 use crate::snapshot::{Selection, Snapshot};
 use crate::viewport::{LayoutKind, Viewport};
-use crate::{message, node, words};
+use crate::{node, words};
 
 /// The input for drawing the stage, derived from the snapshot, selection, picked sides and viewport.
 pub struct Picture {
@@ -55,6 +57,19 @@ pub struct Picture {
     replicas: Option<ReplicaScene>,
     /// The illustration's markup and overlay, if the lab has one.
     illustration: Option<(String, &'static Overlay)>,
+    /// The illustration's own sprites.
+    sprites: Vec<(Cue, Sprite)>,
+    /// The continuation of the illustration's marks that end at the cursor.
+    pub growth: Option<(Cue, Sprite)>,
+    /// Cues all sprites but those of the stage's messages.
+    cue_own_sprites: fn(&Self, CueSink<'_>),
+    /// Draws what moves, if it is a crowd.
+    draw_crowd: Option<fn(&Self, Time) -> Html>,
+    /// Whether it leaves out what only moves.
+    pub is_animated: bool,
+    /// Whether something moves that is no sprite, so that a playing lab has to draw it in every frame.
+    pub needs_every_frame: bool,
+    reduces_motion: bool,
     is_hero: bool,
     names: Vec<String>,
     named_clients: People,
@@ -76,11 +91,14 @@ impl Picture {
     /// Builds the picture for a viewport. It reuses the layout of `last` if that is unchanged, as it usually is.
     pub fn of(facts: &LabFacts<'_>, frame: Viewport, last: Option<&Self>) -> Self {
         let frame = frame.inviting_cut(facts.invites_cut);
-        let Some(Illustration { arrangement, markup, overlay, .. }) = illustration::of(facts, frame) else {
+        let Some(Illustration { arrangement, markup, overlay, sprites, growth, needs_every_frame, .. }) =
+            illustration::of(facts, frame)
+        else {
             return (network::loaded().picture)(facts, frame, last);
         };
         let layout = Arc::new((overlay.arrange)(&facts.snapshot.view, frame, arrangement));
-        Self { illustration: Some((markup, overlay)), ..Self::empty(facts, layout, &illustrated::LAYERS, None) }
+        let empty = Self::empty(facts, layout, &illustrated::LAYERS, None);
+        Self { illustration: Some((markup, overlay)), sprites, growth, needs_every_frame, ..empty }
     }
 
     /// Builds a picture with neither an illustration, a ring nor rows. `same` is the last one, if it had this layout.
@@ -97,6 +115,13 @@ impl Picture {
             layers,
             replicas: None,
             illustration: None,
+            sprites: Vec::new(),
+            growth: None,
+            cue_own_sprites: illustrated::cue_sprites,
+            draw_crowd: None,
+            is_animated: facts.is_animated,
+            needs_every_frame: false,
+            reduces_motion: facts.reduces_motion,
             is_hero: facts.lab.size == Size::Hero,
             names: words::process_names(&facts.snapshot.view),
             named_clients: facts.lesson_text.stake.people.clone(),
@@ -159,8 +184,24 @@ impl Picture {
             .filter(move |loss| !has_streams && self.layout.shows_message(&loss.message))
     }
 
-    pub fn is_message_selected(&self, message: &model::view::MessageView) -> bool {
+    fn is_message_selected(&self, message: &model::view::MessageView) -> bool {
         self.selection == Selection::Message(message.id)
+    }
+
+    /// Returns the classes by which the marks' styles tell one kind of picture from another.
+    pub fn style_classes(&self) -> String {
+        let (layout, arrangement) = (&self.layout, self.layout.arrangement.as_ref());
+        let classes = [
+            ("is-rows", self.replicas.is_some()),
+            ("is-illustrated", self.illustration.is_some()),
+            ("has-streams", arrangement.is_some_and(|it| it.has_streams)),
+            ("is-narrow", layout.viewport.is_narrow()),
+            ("has-quiet-links", arrangement.is_some_and(|it| it.has_quiet_links)),
+            ("is-ring", layout.has_ring()),
+            ("is-crowd", layout.is_crowd()),
+            ("has-people", !self.named_clients.names.is_empty()),
+        ];
+        classes.iter().filter(|(_, applies)| *applies).map(|(class, _)| *class).collect::<Vec<_>>().join(" ")
     }
 
     /// Draws the whole picture, with `which` as an extra class.
@@ -170,29 +211,17 @@ impl Picture {
 
     /// The same, from items that are already drawn.
     pub fn draw_svg_of(&self, drawn: &DrawnItems, which: &str) -> Html {
-        let frame = self.layout.viewport;
-        let (width, height) = frame.size();
-        let view = &self.snapshot.view;
+        let (width, height) = self.layout.viewport.size();
         let below_messages = if self.layout.has_ring() { LOGS_LAYER } else { NODES_LAYER };
         // Screen readers get only the focusable layers. A poster's clients aren't focusable.
         let is_told = |nth: usize| nth == NODES_LAYER || (nth == CLIENTS_LAYER && crate::IS_IN_PAGE);
         html! {
-            svg.stage-svg.(which).is-rows[self.replicas.is_some()].is-illustrated[self.illustration.is_some()].has-streams[self.layout.arrangement.as_ref().is_some_and(|it| it.has_streams)].is-narrow[frame.is_narrow()].can-cut[self.can_cut]
-                .has-quiet-links[self.layout.arrangement.as_ref().is_some_and(|it| it.has_quiet_links)]
-                .is-ring[self.layout.has_ring()].is-crowd[self.layout.is_crowd()].has-people[!self.named_clients.names.is_empty()] translate="no" viewBox={ "0 0 " (Coord(width)) " " (Coord(height)) } width=(Coord(width)) height=(Coord(height))
+            svg.stage-svg.(which).(self.style_classes()).can-cut[self.can_cut] translate="no" viewBox={ "0 0 " (Coord(width)) " " (Coord(height)) } width=(Coord(width)) height=(Coord(height))
                 role="group" aria-label=(self.accessible_name()) {
                 @for (i, l) in self.layers.iter().enumerate() {
                     g.(l.name) aria-hidden=[(!is_told(i)).then_some("true")] { @for item in &drawn.layers[i] { (RawHtml(&item.markup)) } }
                     @if i == below_messages {
-                        g.msgs.arrows[self.layout.is_crowd()] aria-hidden="true" {
-                            @if self.layout.is_crowd() {
-                                (message::draw_batched_messages(&view.messages, &self.layout, self.selection, view.at, false))
-                            } @else {
-                                @for m in self.visible_messages() {
-                                    (message::draw_message(m, &self.layout, self.layout.message_position(m, view.at, false), self.is_message_selected(m)))
-                                }
-                            }
-                        }
+                        g.msgs.arrows[self.layout.is_crowd()] aria-hidden="true" { (self.draw_still_messages()) }
                     }
                 }
                 g.labels aria-hidden="true" { @for label in drawn.labels.iter() { (RawHtml(&label.markup)) } }

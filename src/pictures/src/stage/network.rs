@@ -8,7 +8,7 @@ use maud::{Html, html};
 use model::View;
 use model::view::{ClientView, NodeView};
 use model::words::Vocabulary;
-use sim::Span;
+use sim::{Span, Time};
 
 use super::cuts::{cut_keys, draw_cut};
 use super::groups::{draw_group, group_keys};
@@ -19,12 +19,13 @@ use crate::canvas::fingerprint::{fingerprint, hash_point, hash_text};
 use crate::canvas::{Canvas, Rect};
 use crate::facts::LabFacts;
 use crate::layout::{Layout, RowLayout};
+use crate::motion::CueSink;
 use crate::number::Coord;
 use crate::scenes::replicas::{ReplicaScene, writer_colour_class};
-use crate::scenes::ring::{RingScene, draw_server_mark};
+use crate::scenes::ring::{self, RingScene, draw_server_mark};
 use crate::snapshot::{Selection, Snapshot};
 use crate::viewport::{LayoutKind, Viewport};
-use crate::{node, stream, words};
+use crate::{message, node, stream, timers, words};
 
 /// The ways into this code. The stage calls it only through them, so that a lab with an illustration needn't wait for it.
 pub(super) struct NetworkChunk {
@@ -77,9 +78,28 @@ fn build_picture(facts: &LabFacts<'_>, frame: Viewport, last: Option<&Picture>) 
 fn with_layout(facts: &LabFacts<'_>, layout: Arc<Layout>, same: Option<&Picture>) -> Picture {
     let mut pic = Picture::empty(facts, layout, &LAYERS, same);
     let has_queues = pic.layout.has_ring() && facts.lab.scenario.protocol.tier_count() > 0;
+    pic.cue_own_sprites = cue_timers;
+    pic.draw_crowd = pic.layout.is_crowd().then_some(draw_crowd);
     pic.replicas = ReplicaScene::of(facts, &pic.snapshot, &pic.layout, pic.min_visible_wait);
     pic.ring = RingScene::of(&pic.snapshot.view, &pic.layout, has_queues, facts.lesson_text.stake.is_about_machines());
     pic
+}
+
+fn cue_timers(pic: &Picture, sink: CueSink<'_>) {
+    for node in pic.visible_servers().filter(|node| timers::are_running(node)) {
+        match &pic.replicas {
+            Some(replicas) => replicas.cue_timers(node, sink),
+            None => ring::cue_timers(node, &pic.layout, sink),
+        }
+    }
+}
+
+fn draw_crowd(pic: &Picture, now: Time) -> Html {
+    let running = pic.visible_servers().filter(|node| timers::are_running(node));
+    html! {
+        (ring::draw_crowd_timers(running, &pic.layout, now))
+        g.msgs.arrows { (message::draw_batched_messages(&pic.snapshot.view.messages, &pic.layout, pic.selection, now, false)) }
+    }
 }
 
 /// Draws a run's stage as a non-interactive image.
@@ -91,6 +111,13 @@ pub fn draw_static_stage(view: &View, has_queues: bool, frame: Viewport, phrases
         layers: &LAYERS,
         replicas: None,
         illustration: None,
+        sprites: Vec::new(),
+        growth: None,
+        cue_own_sprites: cue_timers,
+        draw_crowd: None,
+        is_animated: false,
+        needs_every_frame: false,
+        reduces_motion: false,
         is_hero: false,
         names: words::process_names(view),
         named_clients: People { phrases: phrases.clone(), ..People::default() },
@@ -165,7 +192,9 @@ fn draw_data_layer_item(pic: &Picture, nth: usize, canvas: &mut Canvas) -> Html 
 fn node_keys(pic: &Picture) -> Vec<(u32, u64)> {
     let of = |n: &NodeView| {
         let election = pic.replicas.as_ref().map_or(0, |replicas| replicas.ring_fingerprint(n));
-        (n.id.0.into(), node::fingerprint_of(n, &pic.layout, pic.node_flags(n.id)) ^ election)
+        let progress = timers::still_time(n, pic.is_animated, pic.snapshot.view.at)
+            .map_or(0, |now| timers::progress_fingerprint(n, now));
+        (n.id.0.into(), fingerprint(&[node::fingerprint_of(n, &pic.layout, pic.node_flags(n.id)), election, progress]))
     };
     pic.visible_servers().map(of).collect()
 }
@@ -173,8 +202,12 @@ fn node_keys(pic: &Picture) -> Vec<(u32, u64)> {
 fn draw_node(pic: &Picture, nth: usize, canvas: &mut Canvas) -> Html {
     let view = &pic.snapshot.view;
     let draw = |node: &NodeView| {
-        let ring = pic.replicas.as_ref().map(|replicas| replicas.draw_ring(canvas, node));
-        let ring = ring.unwrap_or_else(|| draw_server_mark(node, &pic.layout, view, canvas));
+        let ring = match &pic.replicas {
+            Some(replicas) => replicas.draw_ring(canvas, node),
+            None => {
+                draw_server_mark(node, &pic.layout, view, timers::still_time(node, pic.is_animated, view.at), canvas)
+            }
+        };
         canvas.reserve_process(Rect::around(
             pic.layout.position(node.id),
             pic.layout.ring_radius,

@@ -1,12 +1,14 @@
-//! The stage of every lab, after the reader's faults.
+//! The stage of every lab: after the reader's faults, and while it is animated.
 
-use sim::{Action, ProcessId};
+use sim::{Action, ProcessId, Span, Time};
 
 use super::{Picture, narrow_viewport, wide_viewport};
 use crate::canvas::{Point, intersection_fraction};
-use crate::fixture::{TestLab, course_labs, start_lab_with_settings};
+use crate::facts::LabFacts;
+use crate::fixture::{TestLab, course_lab, course_labs, start_lab_with_settings};
 use crate::illustration::ILLUSTRATE;
 use crate::layout::Layout;
+use crate::motion::Progress;
 use crate::scenes::draw_scene;
 
 fn pictures(state: &TestLab) -> [Picture; 2] {
@@ -102,4 +104,77 @@ fn a_hub_is_in_the_middle_row_although_a_crashed_server_has_all_its_links() {
         let (hub, servers) = picture.layout.positions.split_first().unwrap();
         assert_eq!(servers.iter().filter(|other| other.y < hub.y).count(), 2, "at {at} ms");
     }
+}
+
+fn animated_picture(state: &TestLab) -> Picture {
+    let facts = LabFacts { is_animated: true, playing: true, ..state.facts() };
+    Picture::of(&facts, wide_viewport(&facts), None)
+}
+
+#[test]
+fn every_messages_sprite_passes_through_its_still_places() {
+    ILLUSTRATE.set(Some(draw_scene));
+    let mut checked = 0;
+    for block in course_labs() {
+        let state = start_lab_with_settings(block, &[]);
+        for at in block.lesson_text.sentences.iter().map(|sentence| sentence.at).chain([block.lab.poster]) {
+            state.seek(at);
+            let (picture, mut cued) = (animated_picture(&state), Vec::new());
+            for are_masked in [false, true] {
+                picture.cue_messages(are_masked, &mut |cue, draw| cued.push((cue, draw())));
+            }
+            assert!(picture.draw_still_messages().into_string().is_empty());
+            for message in picture.visible_messages().filter(|_| !picture.layout.is_crowd()) {
+                let (cue, sprite) = cued.iter().find(|(cue, _)| cue.message == Some(message.id)).unwrap();
+                let Progress::During(period) = cue.progress else { panic!("{cue:?}") };
+                for tenths in 0..=10 {
+                    let now = message.sent_at + Span(message.arrives_at.since(message.sent_at).0 * tenths / 10);
+                    let moving = sprite.movement.pose_at(period.part_at(now.0 as f64) as f32).at;
+                    let gap = moving.distance(picture.layout.message_position(message, now, false));
+                    assert!(
+                        gap < 3.0 || message.arrives_at == message.sent_at,
+                        "{} at {now}: {gap} px",
+                        block.lab.number
+                    );
+                }
+                checked += 1;
+            }
+        }
+    }
+    assert!(checked > 200, "only {checked} messages");
+}
+
+#[test]
+fn an_animated_picture_has_the_timers_of_a_still_one_as_sprites() {
+    let mut labs_with_timers = 0;
+    for block in course_labs().filter(|block| !block.lesson_text.stake.has_scene()) {
+        let state = start_lab_with_settings(block, &[]);
+        state.seek(block.lab.poster);
+        let ([still, _], animated) = (pictures(&state), animated_picture(&state));
+        let mut sprites = animated.draw_crowd_at(state.now()).into_string();
+        animated.cue_marks(&mut |_, draw| sprites += &draw().markup.into_string());
+        let (is_crowd, [still, animated]) =
+            (still.layout.is_crowd(), [still, animated].map(|it| it.draw_svg("").into_string()));
+        // An arc is two sprites.
+        for (class, pieces) in
+            [("\"timer\"", 2), ("\"timer-bar ", 1), ("\"timer-start\"", 1)].into_iter().filter(|_| !is_crowd)
+        {
+            let count = |markup: &str| markup.matches(class).count();
+            assert_eq!((count(&still) - count(&animated)) * pieces, count(&sprites), "{} {class}", block.lab.number);
+        }
+        labs_with_timers += usize::from(sprites.contains("\"timer\""));
+    }
+    assert!(labs_with_timers > 10, "only {labs_with_timers} labs");
+}
+
+#[test]
+fn a_traces_open_marks_are_continued_from_where_they_end() {
+    ILLUSTRATE.set(Some(draw_scene));
+    let state = course_lab("twice");
+    state.seek(Time(128_000));
+    assert!(pictures(&state).iter().all(|still| still.growth.is_none()));
+    let (_, sprite) = animated_picture(&state).growth.unwrap();
+    let markup = sprite.markup.into_string();
+    assert_eq!(["\"lifeline\"", "trace-wait"].map(|class| markup.matches(class).count()), [2, 2], "{markup}");
+    assert!(sprite.movement.pose_at(1.0).at.x <= sprite.window.unwrap().width());
 }

@@ -7,8 +7,10 @@ use sim::{Span, Time};
 
 use super::lanes::{is_leader_span, style_on_epoch};
 use super::{BAND_TOP, RULER_Y};
+use crate::canvas::fingerprint::fingerprint;
 use crate::canvas::{Anchor, AnchorMemory, Label, Rect, TextStyle, point};
 use crate::facts::LabFacts;
+use crate::motion::{Cue, Movement, Period, Pose, Sprite};
 use crate::node::epoch_class;
 use crate::number::Coord;
 use crate::snapshot::Snapshot;
@@ -19,6 +21,8 @@ const ON_OUTLINED: TextStyle = TextStyle::PLAIN.class("is-fault");
 /// A bar that is narrower than this gets no label.
 const LABELLED_WIDTH_MIN: f32 = 12.0;
 const EDGE_HEIGHT: f32 = 2.0;
+/// The most that open bars grow by themselves, in px. A playing lab draws the band again before that.
+const GROWTH_MAX: f32 = 160.0;
 /// The class of a period without a leader.
 const NO_LEADER_CLASS: &str = "line-answers is-refused";
 
@@ -30,6 +34,18 @@ enum BandLane {
     Lower,
     /// A line under two bars that both have to stay.
     Edge,
+}
+
+impl BandLane {
+    fn top_and_height(self) -> (f32, f32) {
+        let half = (RULER_Y - BAND_TOP - 1.0) / 2.0;
+        match self {
+            Self::Both => (BAND_TOP + 3.0, 2.0 * half - 3.0),
+            Self::Upper => (BAND_TOP, half - 0.5),
+            Self::Lower => (BAND_TOP + half + 0.5, half - 0.5),
+            Self::Edge => (BAND_TOP + 2.0 * half - EDGE_HEIGHT, EDGE_HEIGHT),
+        }
+    }
 }
 
 /// A stretch of time in the band.
@@ -44,7 +60,12 @@ struct BandSpan {
     is_leader: bool,
 }
 
-pub(super) fn draw_status_band(facts: &LabFacts<'_>, snapshot: &Snapshot, scale: TimelineScale) -> Html {
+/// Draws the band, and returns the sprite that continues its open bars.
+pub(super) fn draw_status_band(
+    facts: &LabFacts<'_>,
+    snapshot: &Snapshot,
+    scale: TimelineScale,
+) -> (Html, Option<(Cue, Sprite)>) {
     let voice = facts.voice();
     // A lone coordinator leads without an election, and has no epoch.
     let is_unelected = snapshot.view.nodes.iter().all(|node| node.epoch == 0 && !node.keeps_log);
@@ -75,7 +96,25 @@ pub(super) fn draw_status_band(facts: &LabFacts<'_>, snapshot: &Snapshot, scale:
             add_stall(&mut bars, stall, voice);
         }
     }
-    draw_bars(&bars, scale)
+    (draw_bars(&bars, scale), continue_bars(&bars, snapshot.overview.simulated_until, scale))
+}
+
+/// Returns a sprite of the bars that reach the frontier, which slides out from there to the end of the line.
+fn continue_bars(bars: &[BandSpan], frontier: Time, scale: TimelineScale) -> Option<(Cue, Sprite)> {
+    let (edge, mut open) = (scale.x_px(frontier), bars.iter().filter(|bar| bar.to == frontier).peekable());
+    open.peek().filter(|_| frontier < scale.end)?;
+    let length = (scale.width_px - edge).min(GROWTH_MAX);
+    let markup = html! {
+        @for bar in open {
+            @let (top, height) = bar.lane.top_and_height();
+            rect class=(bar.class) x=(Coord(edge - length - 2.0)) y=(Coord(top)) width=(Coord(length + 2.0)) height=(Coord(height)) {}
+        }
+    };
+    let duration = Span((scale.end.0 as f32 * length / scale.width_px) as u64);
+    let period = Period::between(frontier, frontier + duration);
+    let cue = Cue::new(fingerprint(&[frontier.0, scale.end.0, bars.len() as u64, edge.to_bits().into()]), period);
+    let window = Some(Rect::new(edge - 0.5, 0.0, length + 0.5, RULER_Y));
+    Some((cue, Sprite { window, ..Sprite::free(markup, Movement::through(&[0.0, length].map(Pose::at_x))) }))
 }
 
 /// Adds a bar wherever the others don't show the outage already. A leader's bar makes room, because it looks healthy.
@@ -273,16 +312,9 @@ fn lane_outcome_bars(
 }
 
 fn draw_bars(bars: &[BandSpan], scale: TimelineScale) -> Html {
-    let half = (RULER_Y - BAND_TOP - 1.0) / 2.0;
-    let place = |bar: &BandSpan| match bar.lane {
-        BandLane::Both => (BAND_TOP + 3.0, 2.0 * half - 3.0),
-        BandLane::Upper => (BAND_TOP, half - 0.5),
-        BandLane::Lower => (BAND_TOP + half + 0.5, half - 0.5),
-        BandLane::Edge => (BAND_TOP + 2.0 * half - EDGE_HEIGHT, EDGE_HEIGHT),
-    };
     let mut canvas = scale.canvas();
     let add_label = |bar: &BandSpan| {
-        let (top, height) = place(bar);
+        let (top, height) = bar.lane.top_and_height();
         let area =
             Rect { left: scale.x_px(bar.from) + 1.0, top, right: scale.x_px(bar.to) - 1.0, bottom: top + height };
         let anchor = Anchor::start(point(area.left + 3.0, area.centre().y));
@@ -300,7 +332,7 @@ fn draw_bars(bars: &[BandSpan], scale: TimelineScale) -> Html {
     let placed = canvas.place_labels(&mut AnchorMemory::default());
     html! {
         @for (bar, label) in bars.iter().zip(labels) {
-            @let (top, height) = place(bar);
+            @let (top, height) = bar.lane.top_and_height();
             rect class=(bar.class) x=(scale.x_percent(bar.from)) y=(Coord(top)) width=(scale.width_percent(bar.from, bar.to)) height=(Coord(height)) {}
             (scale.draw_label_at(bar.from, label.and_then(|nth| placed[nth].as_ref())))
         }

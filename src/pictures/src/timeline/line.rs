@@ -13,6 +13,7 @@ use crate::canvas::{
     Anchor, AnchorMemory, Canvas, Label, Metrics, PlacedLabel, Rect, Scale, TextStyle, Wording, point,
 };
 use crate::facts::LabFacts;
+use crate::motion::{Cue, Keyframe, Movement, Period, Pose, Sprite};
 use crate::number::{Coord, Percent};
 use crate::raw_html::RawHtml;
 use crate::snapshot::Snapshot;
@@ -86,16 +87,17 @@ pub(crate) fn format_time(at: Time, span: Time) -> String {
     }
 }
 
-/// Draws the part of the timeline that doesn't depend on the cursor.
-pub fn draw_static_timeline(facts: &LabFacts<'_>, scale: TimelineScale) -> Html {
-    let snapshot = &facts.snapshot;
-    html! {
+/// Draws the part of the timeline that doesn't depend on the cursor, and returns the sprite that continues its band.
+pub fn draw_static_timeline(facts: &LabFacts<'_>, scale: TimelineScale) -> (Html, Option<(Cue, Sprite)>) {
+    let (band, growth) = draw_status_band(facts, &facts.snapshot, scale);
+    let markup = html! {
         svg.line-svg translate="no" width="100%" height=(Coord(HEIGHT)) aria-hidden="true" {
             rect.time-ground width="100%" height=(Coord(HEIGHT)) {}
-            (draw_status_band(facts, snapshot, scale))
+            (band)
             (draw_ruler(scale))
         }
-    }
+    };
+    (markup, growth)
 }
 
 /// Returns the interval between the ruler's labels, in µs.
@@ -166,21 +168,43 @@ pub fn draw_actions_layer(facts: &LabFacts<'_>, scale: TimelineScale) -> Html {
     }
 }
 
-/// Draws the playhead, on top of the rest.
+/// Draws the playhead, on top of the rest. It has three pieces that [`playhead_movements`] can shift.
 pub fn draw_playhead(snapshot: &Snapshot, scale: TimelineScale) -> Html {
     let now = snapshot.view.at;
+    let piece = |marks: Html| {
+        html! { div.playhead-piece { svg.line-svg width="100%" height=(Coord(HEIGHT)) { svg x=(scale.x_percent(now)) overflow="visible" { (marks) } } } }
+    };
     html! {
-        svg.line-svg translate="no" width="100%" height=(Coord(HEIGHT)) role="group" aria-label="Timeline" {
-            svg.veil-box y=(Coord(BAND_TOP)) width="100%" height=(Coord(RULER_Y - BAND_TOP - 0.5)) aria-hidden="true" {
-                rect.veil data-veil x=(scale.x_percent(now)) width="100%" height="100%" {}
+        div.playhead translate="no" role="group" aria-label="Timeline" {
+            div.veil-box aria-hidden="true" {
+                (piece(html! { rect.veil data-veil y=(Coord(BAND_TOP)) width="100%" height=(Coord(RULER_Y - BAND_TOP - 0.5)) {} }))
             }
-            svg.line-now data-now x=(scale.x_percent(now)) overflow="visible" {
-                path.cursor-line d={ "M0 " (Coord(BAND_TOP - 1.0)) "V" (Coord(RULER_Y)) } aria-hidden="true" {}
-                path.cursor-flag d={ "M0 " (Coord(RULER_Y - 5.0)) "l5 5h-10z" } aria-hidden="true" {}
+            (piece(html! {
+                g data-now aria-hidden="true" {
+                    path.cursor-line d={ "M0 " (Coord(BAND_TOP - 1.0)) "V" (Coord(RULER_Y)) } {}
+                    path.cursor-flag d={ "M0 " (Coord(RULER_Y - 5.0)) "l5 5h-10z" } {}
+                }
+            }))
+            (piece(html! {
                 g.cursor-tag transform={ "translate(" (Coord(playhead_flag_offset(scale, now))) " " (Coord(RULER_Y)) ")" } { (draw_playhead_handle(snapshot, scale)) }
-            }
+            }))
         }
     }
+}
+
+/// Returns the rest of the timeline, and how the pieces of a playhead that was drawn at `from` move meanwhile.
+pub fn playhead_movements(scale: TimelineScale, from: Time) -> (Period, [Movement; 3]) {
+    let (start, half) = (scale.x_px(from), FLAG_WIDTH / 2.0);
+    let length = (scale.width_px - start).max(f32::EPSILON);
+    let line = Movement::through(&[0.0, length].map(Pose::at_x));
+    // The flag waits at both ends.
+    let keyframe = |x: f32| Keyframe {
+        part: ((x - start) / length).clamp(0.0, 1.0),
+        pose: Pose::at_x(flag_x(scale, x.max(start)) - flag_x(scale, start)),
+    };
+    let mut keyframes = [start, half, half.max(scale.width_px - half), scale.width_px].map(keyframe);
+    keyframes[3].part = 1.0;
+    (Period::between(from, scale.end), [line.clone(), line, Movement { keyframes: keyframes.into(), steps: None }])
 }
 
 /// Draws the flag, with a step button at each end.
@@ -204,10 +228,14 @@ fn draw_playhead_handle(snapshot: &Snapshot, scale: TimelineScale) -> Html {
     }
 }
 
-/// Returns the offset that keeps the flag within the timeline.
-pub fn playhead_flag_offset(scale: TimelineScale, at: Time) -> f32 {
-    let (x, half) = (scale.x_px(at), FLAG_WIDTH / 2.0);
-    (half - x).max(0.0) - (x + half - scale.width_px).max(0.0)
+/// Returns the middle of the flag, which stays within the timeline, for the playhead's x.
+fn flag_x(scale: TimelineScale, x: f32) -> f32 {
+    x.min(scale.width_px - FLAG_WIDTH / 2.0).max(FLAG_WIDTH / 2.0)
+}
+
+/// Returns the distance from the playhead to the middle of its flag.
+fn playhead_flag_offset(scale: TimelineScale, at: Time) -> f32 {
+    flag_x(scale, scale.x_px(at)) - scale.x_px(at)
 }
 
 #[cfg(test)]
@@ -225,6 +253,20 @@ mod tests {
     fn the_flag_stays_within_the_line() {
         let scale = TimelineScale { end: Time(1_000), width_px: 500.0, calendar: None };
         assert_eq!([0, 500, 1_000].map(|at| playhead_flag_offset(scale, Time(at))), [46.0, 0.0, -46.0]);
+    }
+
+    #[test]
+    fn a_moving_playhead_is_where_a_still_one_would_be_drawn() {
+        let scale = TimelineScale { end: Time(1_000), width_px: 500.0, calendar: None };
+        for from in [0, 50, 500, 950].map(Time) {
+            let (period, [_, line, flag]) = playhead_movements(scale, from);
+            for now in (from.0..=1_000).step_by(25).map(Time) {
+                let shift = |movement: &Movement| movement.pose_at(period.part_at(now.0 as f64) as f32).at.x;
+                let flag_at = |at| scale.x_px(at) + playhead_flag_offset(scale, at);
+                assert!((scale.x_px(from) + shift(&line) - scale.x_px(now)).abs() < 0.01, "{from} to {now}");
+                assert!((flag_at(from) + shift(&flag) - flag_at(now)).abs() < 0.01, "{from} to {now}");
+            }
+        }
     }
 
     #[test]

@@ -46,7 +46,9 @@ bench    Run the benchmarks and report missed goals; takes over an hour (see doc
                      phone), frames, edits, setup (a new machine)
   --frames           Same as `--only frames`
   --beside COMMAND   Compare our simulator with the one that this command runs
+  --beside URL       Compare a playing lab with this page, in the part `frames`
   --against CUTSET   Compare the speed of scripts with this build of `cutset`
+  --against DIST     Compare `frames` and `visit` with the site in this folder
 
 doctor   Show which tools are installed, and how to get the missing ones
 ";
@@ -92,8 +94,8 @@ pub(crate) fn parse(mut parser: Parser) -> Result<Task, lexopt::Error> {
 
             (Task::Bench(options), Arg::Long("frames")) => options.only = Some("frames".into()),
             (Task::Bench(options), Arg::Long("only")) => options.only = Some(parser.value()?.string()?),
-            (Task::Bench(options), Arg::Long("against")) => options.other_build = Some(parser.value()?.into()),
-            (Task::Bench(options), Arg::Long("beside")) => options.baseline_command = Some(parser.value()?.string()?),
+            (Task::Bench(options), Arg::Long("against")) => options.set_against(parser.value()?.into()),
+            (Task::Bench(options), Arg::Long("beside")) => options.set_beside(parser.value()?.string()?),
 
             (Task::Build(options), Arg::Long("url")) => options.url = Some(parser.value()?.string()?),
             (Task::Build(options), Arg::Long("fast")) => options.fast = true,

@@ -166,9 +166,9 @@ impl KeyedList {
         &self.container
     }
 
-    /// Returns the nth item's fingerprint and element.
-    pub(crate) fn item_at(&self, nth: usize) -> Option<(u64, &Element)> {
-        self.items.get(nth).map(|k| (k.fingerprint, &k.el))
+    /// Returns the nth item's element.
+    pub(crate) fn item_at(&self, nth: usize) -> Option<&Element> {
+        self.items.get(nth).map(|k| &k.el)
     }
 
     /// Updates the list to match `marks`. Calls `draw` with the index of each new or changed item.

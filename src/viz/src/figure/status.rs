@@ -37,7 +37,9 @@ fn render_early_status_line(state: &LabState) -> Html {
     html! {
         @if !notice.is_empty() { (notice) }
         @else if let Some(cut) = state.first_cut() { (render_first_cut(state, &cut.sentence)) }
-        @else if let Some(sentence) = state.lesson_sentence_at(now) {
+        @else if state.with_script(|script| script.iter().any(|act| act.by == Initiator::Reader && act.at <= now)) {
+            "Your change is in effect. Its description is on its way."
+        } @else if let Some(sentence) = state.lesson_sentence_at(now) {
             (render_length_mark(sentence.text.chars().count())) (words::render_caption(&sentence.text))
         }
     }

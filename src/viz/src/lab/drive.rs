@@ -5,8 +5,8 @@ use std::sync::Arc;
 use labs::{Holdings, LessonSentence};
 use model::Op;
 use model::scenario::Scheduled;
-use model::view::scene::{Move, SceneKind};
-use model::view::{LOSS_DISPLAY_TIME, Status};
+use model::view::scene::Move;
+use model::view::{LOSS_DISPLAY_TIME, LostMessageView, Status};
 use model::words::say;
 use pictures::snapshot::{Selection, Snapshot, SnapshotRequest};
 use reactive_graph::prelude::*;
@@ -17,9 +17,6 @@ use super::attempt::{ChallengeAttempt, without_reader_actions};
 use super::counterfactual::have_same_actions;
 use super::sheet::snapshot_request;
 use super::state::{JointRole, LabState};
-
-/// While nothing happens, the timeline's lanes may lag by `1 / LANES_LAG_DIVISOR` of the run: a few pixels.
-const LANES_LAG_DIVISOR: u64 = 128;
 
 const KEEPS_JOINT_RUN: &str = "The room has this run. To change it, first press Finish in the presenter’s window.";
 
@@ -55,8 +52,7 @@ impl LabState {
         self.seek(at);
     }
 
-    /// Advances by a span. Redraws only if something happened, or if the timeline has fallen behind, because its lanes
-    /// grow during quiet stretches too.
+    /// Advances by a span. Redraws only if something happened, or if a lost message has been shown for long enough.
     pub(crate) fn advance(&self, by: Span) {
         let happened = self.with_run(|run| {
             let before = run.cursor_time();
@@ -65,16 +61,18 @@ impl LabState {
             let last = run.previous_event_time();
             beside || last.is_some_and(|t| t >= before) || run.cursor_time() == run.end_time()
         });
-        let outdated = self.snapshot.with_untracked(|s| {
-            let (now, drawn) = (self.now(), s.overview.simulated_until);
-            now > drawn + Span(drawn.0 / LANES_LAG_DIVISOR)
-                || s.view.lost_messages.iter().any(|l| now > l.at + LOSS_DISPLAY_TIME)
-        });
-        // A trace's arrows and waits grow between events, and the requests in a queue age.
-        if happened || outdated || matches!(self.lesson_text.stake.scene(), Some(SceneKind::Trace | SceneKind::Queue)) {
+        let has_faded = |loss: &LostMessageView| self.now() > loss.at + LOSS_DISPLAY_TIME;
+        if happened || self.snapshot.with_untracked(|snapshot| snapshot.view.lost_messages.iter().any(has_faded)) {
             self.update_snapshot(true, true);
         }
         self.pause_if_run_ended();
+    }
+
+    /// Redraws if playback has moved the cursor since the last event.
+    pub(crate) fn catch_up(&self) {
+        if self.snapshot.with_untracked(|snapshot| snapshot.view.at) != self.now() {
+            self.update_snapshot(true, true);
+        }
     }
 
     /// Records the new scenario after the run was changed or replaced.

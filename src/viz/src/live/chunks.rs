@@ -43,8 +43,8 @@ pub struct DetailsChunk {
     pub run: fn(&LabHandle, DetailsCommand),
     /// Starts an attack with an encoded preset.
     pub attack: fn(&LabHandle, String),
-    /// Moves what is animated in the open sheet.
-    pub on_frame: fn(&LabHandle),
+    /// Moves what is animated in the open sheet. Returns whether there is any such thing.
+    pub on_frame: fn(&LabHandle) -> bool,
 }
 
 /// The entry point of the chunk with the menus.
@@ -81,10 +81,11 @@ pub fn attached_controls(state: &LabState) -> Option<&'static ControlsChunk> {
     CONTROLS.get().filter(|_| state.hooks.get().is_some())
 }
 
-/// Attaches the chunk `controls` to a lab, if it has loaded and isn't attached yet.
+/// Attaches the chunk `controls` to a lab, once that and the queries of the lab's protocol have loaded.
 pub(crate) fn attach_controls(handle: &LabHandle) -> Option<Subscriptions> {
     let state = &handle.state;
-    let controls = CONTROLS.get().filter(|_| state.hooks.get().is_none())?;
+    let has_queries = || is_loaded(&chunk::queries_of(state.lab().scenario.protocol.name()));
+    let controls = CONTROLS.get().filter(|_| state.hooks.get().is_none() && has_queries())?;
     let subscriptions = (controls.attach)(handle);
     state.hooks.set(Some(&controls.hooks));
     state.rebuild_snapshot();
@@ -116,7 +117,9 @@ pub(crate) fn missing_chunks(state: &LabState, command: &Command) -> Option<Vec<
 
 /// Records that a chunk has loaded.
 pub fn mark_loaded(chunk: &str) {
-    LOADED_CHUNKS.with_borrow_mut(|loaded| loaded.push(chunk.to_owned()));
+    if !is_loaded(chunk) {
+        LOADED_CHUNKS.with_borrow_mut(|loaded| loaded.push(chunk.to_owned()));
+    }
 }
 
 /// Whether a chunk has loaded.

@@ -16,13 +16,12 @@ use crate::dom::page::{document, matches_media, window};
 use crate::figure::handle::LabHandle;
 use crate::lab::state::LabState;
 use crate::live::frame;
-use crate::live::playhead::ElementCache;
 
 /// The debounce delay for window resizes.
 const RESIZE_DEBOUNCE_MS: u32 = 100;
 
-/// Listens for changes in the window's size and the tab's visibility.
-pub(super) fn listen_to_window(handle: &LabHandle) -> [Listener; 2] {
+/// Listens for changes in the window's size and the tab's visibility, and for printing.
+pub(super) fn listen_to_window(handle: &LabHandle) -> [Listener; 3] {
     // A phone may have been rotated while the lab was opening.
     if handle.state.sizes.chart_width.get_untracked() != measure_chart_width() {
         fit_to_window(&handle.figure, &handle.state);
@@ -38,6 +37,12 @@ pub(super) fn listen_to_window(handle: &LabHandle) -> [Listener; 2] {
             settled.replace(Some(rests));
         }),
         handle.add_listener(&document(), "visibilitychange", |_, _| frame::request_frame()),
+        // Only a still picture has all its marks.
+        handle.add_listener(&window(), "beforeprint", |handle, _| {
+            if handle.state.playback.playing.get_untracked() {
+                handle.state.pause();
+            }
+        }),
     ]
 }
 
@@ -55,7 +60,6 @@ pub(super) fn fit_to_window(figure: &HtmlElement, state: &LabState) {
     let px = line.map_or(0.0, |line| line.client_width() as f32);
     if px > 0.0 && (px - state.sizes.timeline_px.get_untracked()).abs() > 1.0 {
         state.sizes.timeline_px.set(px);
-        ElementCache::invalidate(state, "playhead");
     }
 }
 
@@ -67,6 +71,7 @@ fn measure_viewport(figure: &HtmlElement, state: &LabState) -> Viewport {
     };
     let Some(room) = find_stage_container(figure) else { return frame };
     let (width, height) = (room.client_width() as f32, room.client_height() as f32);
+    state.sizes.stage_room.set((width, height));
     if width < 1.0 || height < 1.0 || (frame == Viewport::HERO && matches_media("(min-width: 75rem)")) {
         return frame;
     }

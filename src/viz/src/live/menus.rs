@@ -39,7 +39,9 @@ fn close_if_elsewhere(handle: &LabHandle, event: &Event) {
     let target = closest(event, "*");
     if !handle.figure.contains(target.as_deref()) {
         close_both(handle);
-    } else if closest(event, ".chosen, .stage-svg").is_none() && target.as_ref() != Some(&*handle.figure) {
+    } else if closest(event, ".chosen").or_else(|| closest(event, menu::STAGE)).is_none()
+        && target.as_ref() != Some(&*handle.figure)
+    {
         menu::close_short(handle);
     }
 }

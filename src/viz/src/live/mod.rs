@@ -1,5 +1,6 @@
 //! A running lab: mounting, the animation loop, input, and the chunks that complete it.
 
+mod animation;
 mod buttons;
 pub mod chunks;
 pub mod controls;
@@ -9,7 +10,6 @@ pub mod guard;
 pub mod input;
 pub mod joint;
 pub mod menus;
-pub mod motion;
 pub mod mount;
 pub mod opening;
 pub mod parts;
@@ -18,4 +18,7 @@ mod prose;
 mod questions;
 pub mod scheduler;
 pub mod sheet_playheads;
+mod sprites;
+pub mod stage;
+mod stage_motion;
 mod tools;

@@ -23,7 +23,7 @@ use crate::figure::parts::{STATUS_PARTS, TIMELINE_PARTS};
 use crate::lab::state::LabState;
 use crate::live::fitting::fit_to_window;
 use crate::live::parts::keep_parts_drawn;
-use crate::live::{frame, motion};
+use crate::live::{frame, stage};
 
 /// The number of steps in which a run is simulated up to its poster's time.
 const OPENING_SEEK_STEPS: u64 = 64;
@@ -117,9 +117,9 @@ async fn open_in_steps(figure: HtmlElement) -> OpenLabResult {
         }
     }
     yield_now().await;
-    drop(MarkupTree::parse(motion::prepare_stage(&state, &picture).into_string()).children());
+    drop(MarkupTree::parse(stage::prepare_stage(&state, &picture).into_string()).children());
     yield_now().await;
-    let mut effects = motion::keep_stage_drawn(&figure, &state, frame::request_frame);
+    let mut effects = stage::keep_stage_drawn(&figure, &state, frame::request_frame);
     for part in TIMELINE_PARTS.chunks(1) {
         yield_now().await;
         effects.extend(keep_parts_drawn(&figure, &state, part));

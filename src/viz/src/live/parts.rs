@@ -15,8 +15,8 @@ use crate::dom::patch::patch_from;
 use crate::figure::parts::Part;
 use crate::lab::state::LabState;
 use crate::live::frame;
-use crate::live::playhead::ElementCache;
 use crate::live::scheduler::{self, RenderTask};
+use crate::live::sheet_playheads;
 
 /// Calls [`keep_part_drawn`] for each of these parts that `root` has a place for.
 pub(crate) fn keep_parts_drawn(
@@ -34,9 +34,12 @@ pub fn keep_part_drawn(place: Element, state: &Rc<LabState>, (name, draw): Part)
     if let Some(list) = place.get_attribute("data-expected") {
         expect_entries(&state.facts(), &list);
     }
-    // The sentence can quote the figures above it, so they share one turn and always show the same moment.
-    let task: Rc<RenderTask> =
-        if matches!(name, "now" | "figures" | "strip") { state.extensions.get_or_default() } else { Rc::default() };
+    let task: Rc<RenderTask> = match name {
+        // The sentence can quote the figures above it, so they share one turn and always show the same moment.
+        "now" | "figures" | "strip" => state.extensions.get_or_default(),
+        "playhead" => Rc::new(RenderTask::punctual()),
+        _ => Rc::default(),
+    };
     let can_wait = name != "figures" || !untrack(|| state.facts().are_figures_drawn_with_stage());
     let held = SendWrapper::new((place, Rc::clone(state), task, RefCell::new(None::<Rc<MarkupTree>>)));
     ImmediateEffect::new(move || {
@@ -66,7 +69,9 @@ pub fn keep_part_drawn(place: Element, state: &Rc<LabState>, (name, draw): Part)
         if focused.is_some_and(|el| !el.is_connected()) {
             focus_ancestor(place);
         }
-        ElementCache::invalidate(state, name);
+        if matches!(name, "over-lanes" | "diagram") {
+            sheet_playheads::mark_redrawn(state);
+        }
         frame::request_frame();
     })
 }

@@ -1,95 +1,55 @@
-//! Moves the timeline's playhead by writing straight to its elements in every frame.
+//! Moves the timeline's playhead, and lets the open bars of its band grow, from one time that they are drawn to the next.
 
-use core::cell::Cell;
-
-use pictures::timeline::RULER_Y;
-use pictures::timeline::line::playhead_flag_offset;
+use pictures::motion::Progress;
+use pictures::timeline::line::playhead_movements;
 use pictures::viewport::TimelineScale;
+use reactive_graph::prelude::*;
 use sim::Time;
-use wasm_bindgen::JsCast;
-use web_sys::{Element, HtmlElement, Node, SvgGraphicsElement, SvgTransform};
+use web_sys::{Element, HtmlElement};
 
+use super::animation::{Mover, Pace};
+use super::sprites::Sprites;
+use crate::dom::page::{find, find_all};
+use crate::figure::timeline::{DrawnTimeline, band_changes};
 use crate::lab::state::LabState;
 
-/// The playhead's elements. They are valid until it is redrawn.
-pub(crate) struct Playhead {
-    scale: TimelineScale,
-    head_element: Option<Element>,
-    future_overlay: Option<Element>,
-    handle: Option<SvgTransform>,
-    text: Option<Node>,
+/// The moving parts of a playing lab's timeline. They stop where they are drawn when this is dropped.
+pub(super) struct TimelineMotion {
+    line: Element,
+    /// The scale and the time of the playhead that `pieces` move on from.
+    playhead: Option<(TimelineScale, Time)>,
+    pieces: Vec<Mover>,
+    band: Sprites,
 }
 
-/// Records which cached elements are still valid.
-#[derive(Default)]
-pub(crate) struct ElementCache {
-    playhead: Cell<bool>,
-    /// The playheads in the sheets.
-    pub(super) sheet_playheads_are_fresh: Cell<bool>,
-}
-
-impl ElementCache {
-    /// Marks a part's cached elements as stale after it was redrawn.
-    pub(crate) fn invalidate(state: &LabState, part: &str) {
-        let found = state.extensions.get_or_default::<Self>();
-        match part {
-            "playhead" => found.playhead.set(false),
-            "over-lanes" | "diagram" => found.sheet_playheads_are_fresh.set(false),
-            _ => {}
-        }
+impl TimelineMotion {
+    pub(super) fn new(figure: &HtmlElement) -> Option<Self> {
+        let line = find(figure, "[data-timeline=line]")?;
+        let band = Sprites::new(&line, "sprites is-band")?;
+        Some(Self { line, playhead: None, pieces: Vec::new(), band })
     }
-}
 
-impl Playhead {
-    /// Looks up the elements again if the playhead was redrawn.
-    pub(crate) fn find_if_stale(known: &mut Option<Self>, state: &LabState, figure: &HtmlElement) {
-        if state.extensions.get_or_default::<ElementCache>().playhead.replace(true) {
-            return;
+    /// Carries on from what has last been drawn.
+    pub(super) fn update(&mut self, state: &LabState, pace: Pace) {
+        let drawn = state.extensions.get_or_default::<DrawnTimeline>();
+        let playhead = (state.sizes.timeline_scale.get(), drawn.playhead_at.get());
+        if self.playhead.replace(playhead) != Some(playhead) {
+            let (period, movements) = playhead_movements(playhead.0, playhead.1);
+            let start = |(piece, movement): (&Element, _)| {
+                let mut mover = Mover::new(piece, movement);
+                mover.set(Progress::During(period), pace);
+                mover
+            };
+            self.pieces = find_all(&self.line, ".playhead-piece").iter().zip(&movements).map(start).collect();
         }
-        let find = |selector: &str| figure.query_selector(selector).ok().flatten();
-        *known = Some(Self {
-            scale: state.sizes.timeline_scale.get(),
-            head_element: find("[data-now]"),
-            future_overlay: find("[data-veil]"),
-            handle: find("[data-now] .cursor-tag").and_then(|el| first_svg_transform(&el)),
-            text: text_node(figure, "[data-playhead] .cursor-n"),
+        self.pieces.iter_mut().for_each(|piece| piece.set_pace(pace));
+        // A bar that has ended since the band was drawn stops growing at once.
+        let changes = state.snapshot.with_untracked(|snapshot| band_changes(snapshot));
+        let growth = drawn.growth.borrow();
+        self.band.update(pace, &|sink| {
+            if let Some(growth) = growth.as_ref().filter(|growth| growth.band_changes == changes) {
+                sink(growth.cue, &|| growth.sprite.clone());
+            }
         });
     }
-
-    /// Moves the playhead to `now`.
-    pub(crate) fn update_position(&self, now: Time) {
-        // The timeline may not have grown this far yet.
-        let at = now.min(self.scale.end);
-        let place = self.scale.x_percent(at).text();
-        for el in [&self.head_element, &self.future_overlay].into_iter().flatten() {
-            let _ = el.set_attribute("x", &place);
-        }
-        set_translation(self.handle.as_ref(), playhead_flag_offset(self.scale, at), RULER_Y);
-        set_text(self.text.as_ref(), &self.scale.format_time(now));
-    }
-}
-
-/// Sets a transform's translation.
-pub(super) fn set_translation(what: Option<&SvgTransform>, x: f32, y: f32) {
-    if let Some(what) = what {
-        let _ = what.set_translate(x, y);
-    }
-}
-
-/// Sets a text node's value.
-pub(super) fn set_text(what: Option<&Node>, content: &str) {
-    if let Some(text) = what {
-        text.set_node_value(Some(content));
-    }
-}
-
-/// Returns the text node of the first matching element.
-pub(super) fn text_node(figure: &HtmlElement, selector: &str) -> Option<Node> {
-    figure.query_selector(selector).ok().flatten().and_then(|el| el.first_child())
-}
-
-/// Returns the element's first transform, which is a translation for every element used here.
-pub(super) fn first_svg_transform(el: &Element) -> Option<SvgTransform> {
-    let list = el.dyn_ref::<SvgGraphicsElement>()?.transform().base_val();
-    (list.number_of_items() > 0).then(|| list.get_item(0).ok()).flatten()
 }

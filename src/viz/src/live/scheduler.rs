@@ -1,7 +1,6 @@
-//! Spreads rendering over frames. During playback something happens in nearly every frame, and redrawing every part
-//! would exceed the frame budget. So only the stage is drawn at once, with the figures that repeat it. The other parts
-//! are queued, and each frame draws the longest-waiting one whose pause is over. A frame in which the stage was
-//! unusually slow leaves that to the next.
+//! Spaces out the drawing of a playing lab's parts. Only the stage is drawn at each event, with the figures that repeat
+//! it. The other parts are queued. Each pauses between its turns, and takes them when the stage is drawn anyway, so that
+//! the browser needs no frame for it.
 //!
 //! The reader's input redraws every part at once.
 
@@ -16,42 +15,66 @@ use crate::lab::state::LabState;
 
 /// A part's pause between redraws, as a multiple of its last render time.
 const PAUSE_FACTOR: f64 = 200.0;
+/// The shortest pause, in ms. Nobody reads figures that change faster.
+pub(super) const PAUSE_MIN_MS: f64 = 200.0;
 /// The longest pause, in ms.
-const RESTS_MAX_MS: f64 = 1_000.0;
-/// A frame is busy if it takes more than this multiple of the typical time.
-const BUSY_FRAME_FACTOR: f64 = 1.25;
-/// The number of frames in the moving average of frame times.
-const MOVING_AVERAGE_FRAMES: f64 = 16.0;
+const PAUSE_MAX_MS: f64 = 1_000.0;
+/// A frame that has taken this many ms draws only one more part.
+const FRAME_BUDGET_MS: f64 = 5.0;
 
 /// The parts of a lab that are waiting to be drawn.
 #[derive(Default)]
 struct RenderQueue {
     /// Oldest first.
     waiting_tasks: RefCell<Vec<Rc<RenderTask>>>,
-    frame_times: FrameTimes,
+    /// Whether the last frame had no time for a part that was due.
+    is_behind: Cell<bool>,
 }
 
 /// A part's entry in the queue.
-#[derive(Default)]
 pub struct RenderTask {
     /// Notified when it is this part's turn.
     trigger: ArcTrigger,
     is_queued: Cell<bool>,
     /// The earliest time for its next redraw, in real ms.
     next_allowed_ms: Cell<f64>,
-    /// The shortest pause between two turns, in ms.
-    min_pause_ms: f64,
+    /// The shortest and the longest pause between two turns, in ms.
+    pauses_ms: (f64, f64),
+}
+
+impl Default for RenderTask {
+    fn default() -> Self {
+        Self::with_min_pause(PAUSE_MIN_MS)
+    }
 }
 
 impl RenderTask {
-    /// Lets the part be drawn in the next free frame.
+    /// Creates a task whose work happens after its turn, where it can't be timed.
+    pub fn with_min_pause(min_pause_ms: f64) -> Self {
+        Self {
+            trigger: ArcTrigger::new(),
+            is_queued: Cell::new(false),
+            next_allowed_ms: Cell::new(0.0),
+            pauses_ms: (min_pause_ms, PAUSE_MAX_MS),
+        }
+    }
+
+    /// Creates a task that keeps its rhythm on a slow machine too.
+    pub(super) fn punctual() -> Self {
+        Self { pauses_ms: (PAUSE_MIN_MS, PAUSE_MIN_MS), ..Self::default() }
+    }
+
+    /// Lets the part be drawn at the next chance.
     pub(crate) fn end_pause(&self) {
         self.next_allowed_ms.set(0.0);
     }
 
-    /// Creates a task whose work happens after its turn, where it can't be timed.
-    pub fn with_min_pause(min_pause_ms: f64) -> Self {
-        Self { min_pause_ms, ..Self::default() }
+    fn take_turn(&self, frame_ms: f64) {
+        let begun = now_ms();
+        self.is_queued.set(false);
+        self.trigger.notify();
+        let (shortest, longest) = self.pauses_ms;
+        self.next_allowed_ms.set(frame_ms + ((now_ms() - begun) * PAUSE_FACTOR).min(longest).max(shortest));
     }
 }
 
@@ -69,39 +92,25 @@ pub fn defer_if_playing(state: &LabState, turn: &Rc<RenderTask>) -> bool {
     true
 }
 
-/// The time that frames take before they draw a queued part.
-#[derive(Default)]
-struct FrameTimes {
-    /// The moving average in real ms; `None` before the first frame.
-    typical_ms: Cell<Option<f64>>,
-    /// Whether the last frame skipped the queue.
-    was_deferred: Cell<bool>,
-}
-
-impl FrameTimes {
-    /// Whether a frame that has taken `took` ms should skip the queue. Never true twice in a row.
-    fn record_and_check_busy(&self, took: f64) -> bool {
-        let usual = self.typical_ms.get().unwrap_or(took);
-        self.typical_ms.set(Some(usual + (took - usual) / MOVING_AVERAGE_FRAMES));
-        self.was_deferred.set(!self.was_deferred.get() && took > usual * BUSY_FRAME_FACTOR);
-        self.was_deferred.get()
+/// Draws the queued parts that are due in the frame that began at `frame_ms`, if that has drawn the stage. Once playback
+/// has stopped, all are due. Returns whether it has left any for the next frame.
+pub(crate) fn run_render_tasks(state: &LabState, frame_ms: f64, has_drawn_stage: bool) -> bool {
+    let (queue, is_playing) =
+        (state.extensions.get_or_default::<RenderQueue>(), state.playback.playing.get_untracked());
+    if is_playing && !has_drawn_stage && !queue.is_behind.get() {
+        return false;
     }
-}
-
-/// Draws one queued part, unless the frame that began at `since` is already busy. Returns whether any are still queued.
-pub(crate) fn run_next_render_task(state: &LabState, since: f64) -> bool {
-    let (begun, queue) = (now_ms(), state.extensions.get_or_default::<RenderQueue>());
-    let next = if queue.frame_times.record_and_check_busy(begun - since) {
-        None
-    } else {
-        let mut turns = queue.waiting_tasks.borrow_mut();
-        turns.iter().position(|turn| turn.next_allowed_ms.get() <= begun).map(|place| turns.remove(place))
+    let is_due = |task: &Rc<RenderTask>| !is_playing || task.next_allowed_ms.get() <= frame_ms;
+    let take_next = || {
+        let mut tasks = queue.waiting_tasks.borrow_mut();
+        tasks.iter().position(is_due).map(|place| tasks.remove(place))
     };
-    if let Some(turn) = next {
-        turn.is_queued.set(false);
-        turn.trigger.notify();
-        let ended = now_ms();
-        turn.next_allowed_ms.set(ended + ((ended - begun) * PAUSE_FACTOR).clamp(turn.min_pause_ms, RESTS_MAX_MS));
+    while let Some(task) = take_next() {
+        task.take_turn(frame_ms);
+        if is_playing && now_ms() - frame_ms > FRAME_BUDGET_MS {
+            break;
+        }
     }
-    !queue.waiting_tasks.borrow().is_empty()
+    queue.is_behind.set(queue.waiting_tasks.borrow().iter().any(is_due));
+    queue.is_behind.get()
 }

@@ -1,17 +1,16 @@
-//! Moves the playheads of the lanes and the message diagram. Like the timeline's playhead, they are written straight to
-//! their elements in every frame.
+//! Moves the playheads of the lanes and the message diagram, by writing straight to their elements in every frame.
 
-use core::cell::RefCell;
+use core::cell::{Cell, RefCell};
 
 use pictures::snapshot::Snapshot;
 use pictures::timeline::Axis;
 use reactive_graph::prelude::*;
 use sim::Time;
-use web_sys::{HtmlElement, Node, SvgTransform};
+use wasm_bindgen::JsCast;
+use web_sys::{Element, HtmlElement, SvgGraphicsElement, SvgTransform};
 
 use crate::figure::handle::LabHandle;
 use crate::lab::state::LabState;
-use crate::live::playhead::{ElementCache, first_svg_transform, set_text, set_translation, text_node};
 use crate::panels::diagram::DiagramLayout;
 
 /// The playheads' elements. Each is valid until its drawing is redrawn.
@@ -31,9 +30,16 @@ struct DiagramPlayhead {
     layout: DiagramLayout,
     line: Option<SvgTransform>,
     future_overlay: Option<SvgTransform>,
-    text: Option<Node>,
     /// Whether the span follows the cursor. If so, the playhead waits at its edge until the next redraw.
     follows_cursor: bool,
+}
+
+/// Whether the playheads' elements have been looked up since their drawings were last drawn.
+#[derive(Default)]
+struct AreFound(Cell<bool>);
+
+pub(super) fn mark_redrawn(state: &LabState) {
+    state.extensions.get_or_default::<AreFound>().0.set(false);
 }
 
 /// Moves the playheads to the current time.
@@ -41,7 +47,7 @@ pub fn move_to_current_time(handle: &LabHandle) {
     let state = &handle.state;
     let heads = state.extensions.get_or_default::<RefCell<SheetPlayheads>>();
     let mut heads = heads.borrow_mut();
-    if !state.extensions.get_or_default::<ElementCache>().sheet_playheads_are_fresh.replace(true) {
+    if !state.extensions.get_or_default::<AreFound>().0.replace(true) {
         *heads = SheetPlayheads::find(state, &handle.figure, &state.snapshot.get_untracked());
     }
     heads.update_position(state.now());
@@ -62,7 +68,6 @@ impl SheetPlayheads {
             layout: field,
             line: moved("[data-near-now]"),
             future_overlay: moved("[data-near-veil]"),
-            text: text_node(figure, "[data-near-now] .cursor-n"),
             follows_cursor: state.focus.zoomed_span.with_untracked(Option::is_none),
         });
         Self { lanes: Some(lanes), diagram: near }
@@ -80,7 +85,18 @@ impl SheetPlayheads {
             set_translation(head.line.as_ref(), x, y);
             let (x, y) = head.layout.future_overlay_offset_at(now);
             set_translation(head.future_overlay.as_ref(), x, y);
-            set_text(head.text.as_ref(), &[&(now.0 / 1_000).to_string(), " ms"].concat());
         }
     }
+}
+
+fn set_translation(transform: Option<&SvgTransform>, x: f32, y: f32) {
+    if let Some(transform) = transform {
+        let _ = transform.set_translate(x, y);
+    }
+}
+
+/// Returns the element's first transform, which is a translation for every element used here.
+fn first_svg_transform(el: &Element) -> Option<SvgTransform> {
+    let list = el.dyn_ref::<SvgGraphicsElement>()?.transform().base_val();
+    (list.number_of_items() > 0).then(|| list.get_item(0).ok()).flatten()
 }

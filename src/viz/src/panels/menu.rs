@@ -27,6 +27,8 @@ use crate::lab::state::LabState;
 
 /// Matches the elements of the stage that have a menu.
 pub(crate) const MENU_TARGETS_SELECTOR: &str = "[data-node], [data-client], [data-link], [data-message]";
+/// The elements that draw a stage: its picture, and the plane of its sprites.
+pub(crate) const STAGE: &str = ".stage-svg, .sprites";
 
 /// A lab's open menu.
 #[derive(Default)]
@@ -108,7 +110,7 @@ pub(crate) fn element_of_target(handle: &LabHandle, target: Selection) -> Option
     let own = match target {
         Selection::Process(id) => format!(":is([data-node], [data-client])[data-process=\"{}\"]", id.0),
         Selection::Link(a, b) => format!("[data-link][data-a=\"{}\"][data-b=\"{}\"]", a.0, b.0),
-        Selection::Message(id) => format!("[data-message=\"{}\"]:not([display=none])", id.0),
+        Selection::Message(id) => format!("[data-message=\"{}\"]", id.0),
         Selection::Event(_) | Selection::Nothing => return None,
     };
     handle.find(&[".stage > .stage-stack ", &own].concat())

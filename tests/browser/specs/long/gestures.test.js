@@ -212,7 +212,7 @@ describe('gestures', () => {
     await plate.press('play');
     await until('a message to be pressed', () => plate.root.evaluate((root) => {
       // Elements of messages that have ended are kept, hidden, for those to come.
-      const message = root.querySelector('.msgs [data-message]:not([display])');
+      const message = [...root.querySelectorAll('.msgs [data-message]')].find((one) => one.getBoundingClientRect().width > 0);
       message?.dispatchEvent(new MouseEvent('click', { bubbles: true }));
       return message?.dataset.message;
     }), Boolean);

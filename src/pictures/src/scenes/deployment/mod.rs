@@ -68,6 +68,7 @@ pub(super) fn draw(canvas: &mut SceneCanvas<'_>, view: &ServicesView) {
     let now = deployment_settled_time(view).map_or(u64::MAX, |at| at.0).min(canvas.view.at.0);
     let span = Time((now + now / 16).max(SPAN_MIN.0).min(canvas.end.0));
     let axis = Scale::until(span, rings + ring_half.max(database_half) + canvas.desktop_or_phone(47.0, 23.0), width);
+    canvas.grow_along(&|at| axis.at_time(at).min(axis.end));
     let row = |nth: usize| {
         let (pitch, bottom) = match nth.checked_sub(lanes) {
             None => (column_pitch, top + column_pitch * (nth + 1) as f32 - 2.0),

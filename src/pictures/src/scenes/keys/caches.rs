@@ -83,6 +83,7 @@ pub(super) fn draw(canvas: &mut SceneCanvas<'_>, view: &KeysView, database: Mach
     let shelves = lay_out_caches(homes, corner, right, pitch);
     let changed_at = view.placement.as_ref().and_then(|placement| placement.changed_at).filter(|_| moved > 0);
     let flown = changed_at.map_or(1.0, |at| canvas.view.at.since(at).0 as f32 / FLIGHT_US);
+    canvas.needs_every_frame |= flown < 1.0;
     let misses = |home: &KeyHome| {
         home.load.calls as f32 * (1.1 - home.cached.unwrap_or(0) as f32 / home.key_count().max(1) as f32)
     };

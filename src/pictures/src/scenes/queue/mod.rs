@@ -42,6 +42,8 @@ const STACK_MARGIN: f32 = 2.0;
 
 impl Scene for QueueingView {
     fn draw(&self, canvas: &mut SceneCanvas<'_>) {
+        // Its requests age, and its streams flow.
+        canvas.needs_every_frame = true;
         let (whole, top) = (canvas.bounds(), figures::draw(canvas, self));
         let ((above, below), rows) = (margins(canvas, self, Detail::Full), row_count(self) as f32);
         let room = whole.bottom - top - above - below;

@@ -8,12 +8,15 @@ use sim::{ProcessId, Time};
 use super::ReplicaScene;
 use super::marks::{CellRow, TWO_LINE_CELL_HEIGHT_MIN, draw_centred_text};
 use crate::canvas::{Anchor, Canvas, Label, Rect, TextStyle, Wording, point};
-use crate::node::{epoch_class, timer_dash_array};
+use crate::node::epoch_class;
 use crate::number::Coord;
 use crate::snapshot::Snapshot;
+use crate::timers::Bar;
 
 /// The monitor's row writes longer names out, instead of putting them in discs.
 const DISC_NAME_CHARS_MAX: usize = 2;
+/// The lowest row that has room for words under its timer's bar.
+const LABELLED_BAR_HEIGHT_MIN: f32 = 22.0;
 
 /// The state of a voter's vote for a candidate or a leader.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
@@ -64,15 +67,13 @@ impl ReplicaScene {
     pub(super) fn draw_election(&self, canvas: &mut Canvas, node: &NodeView, band: CellRow) -> Html {
         let replica = self.replica(node);
         let (left, width) = (self.rows.log_left, self.election_width - 12.0);
-        let is_at_risk = replica.is_vote_unsynced || matches!(replica.decision, Some(Decision::ForgotVote(_)));
+        let is_at_risk = self.is_vote_at_risk(node);
         match self.election_timer(node) {
             _ if node.status == Status::Down => html! {},
             _ if node.role != Role::Follower => {
                 html! { g.(epoch_class(node.epoch)) { (self.draw_voter_discs(canvas, &self.voter_statuses(node), (left, width), band)) } }
             }
-            _ if (is_at_risk || self.on_disks.votes && replica.election.voted_for.is_some())
-                && band.height >= TWO_LINE_CELL_HEIGHT_MIN =>
-            {
+            _ if self.shows_stored_vote(node, band) => {
                 let (half, vote) =
                     ((width / 2.0).min(84.0), replica.election.voted_for.map_or("–", |id| self.short_server_name(id)));
                 html! {
@@ -84,22 +85,45 @@ impl ReplicaScene {
                 }
             }
             Some(timer) => {
-                let has_label = band.height >= 22.0;
-                let y = band.middle_y() - if has_label { 6.0 } else { 0.0 };
-                let line = format!("M{} {}h{}", Coord(left), Coord(y), Coord(width));
+                let bar = self.bar_in(band);
+                let y = bar.start.y;
                 canvas.reserve(Rect::between(point(left, y - 4.0), point(left + width, y + 4.0)));
-                if has_label {
+                if band.height >= LABELLED_BAR_HEIGHT_MIN {
                     canvas.label(
                         self.timeout_label(node, timer).at(Anchor::start(point(left, y + 12.0))).max_width(width),
                     );
                 }
                 html! {
-                    path.gauge-track d=(line) {}
-                    path.timer-bar.(epoch_class(node.epoch)) d=(line) pathLength="100" stroke-dasharray=(timer_dash_array(timer, self.snapshot.view.at)) {}
+                    path.gauge-track d=(bar.path(1.0)) {}
+                    @if let Some(now) = self.still_time(node) { (bar.draw(node, timer, now)) }
                 }
             }
             None => html! {},
         }
+    }
+
+    fn is_vote_at_risk(&self, node: &NodeView) -> bool {
+        let replica = self.replica(node);
+        replica.is_vote_unsynced || matches!(replica.decision, Some(Decision::ForgotVote(_)))
+    }
+
+    /// Whether a follower shows its vote in memory and on disk, in place of its timer.
+    fn shows_stored_vote(&self, node: &NodeView, band: CellRow) -> bool {
+        let has_stored_vote = self.on_disks.votes && self.replica(node).election.voted_for.is_some();
+        (self.is_vote_at_risk(node) || has_stored_vote) && band.height >= TWO_LINE_CELL_HEIGHT_MIN
+    }
+
+    fn bar_in(&self, band: CellRow) -> Bar {
+        let y = band.middle_y() - if band.height >= LABELLED_BAR_HEIGHT_MIN { 6.0 } else { 0.0 };
+        Bar { start: point(self.rows.log_left, y), width: self.election_width - 12.0 }
+    }
+
+    /// Returns a running server's timer and its bar, if [`Self::draw_election`] has a track for it.
+    pub(super) fn timer_bar(&self, node: &NodeView) -> Option<(TimerView, Bar)> {
+        let has_room = self.election_width > 0.0 && node.keeps_log && !self.has_values();
+        let timer = self.election_timer(node).filter(|_| has_room && node.role == Role::Follower)?;
+        let band = self.log_lines(node).cells;
+        (!self.shows_stored_vote(node, band)).then(|| (timer, self.bar_in(band)))
     }
 
     fn timeout_label(&self, node: &NodeView, timer: TimerView) -> Label {

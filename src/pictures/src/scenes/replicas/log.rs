@@ -29,9 +29,18 @@ pub(crate) fn is_known_committed(node: &NodeView, replica: &ReplicaView, entry: 
     entry.committed || node.status == Status::Down && entry.index <= replica.committed_anywhere
 }
 
+/// The lines of a server's row, from the top.
+pub(super) struct LogLines {
+    status_y: f32,
+    pub(super) cells: CellRow,
+    /// The room for removed entries, or for a remark.
+    under: CellRow,
+    spacing: f32,
+}
+
 impl ReplicaScene {
-    /// Draws a server's status line and log.
-    pub(super) fn draw_log(&self, canvas: &mut Canvas, node: &NodeView) -> Html {
+    /// Divides a server's row.
+    pub(super) fn log_lines(&self, node: &NodeView) -> LogLines {
         let replica = self.replica(node);
         let room = self.height_under_status();
         // A short row gets a second line only for removed entries, and its cells shrink to make room.
@@ -56,7 +65,12 @@ impl ReplicaScene {
             self.layout.position(node.id).y - (STATUS_LINE_HEIGHT + height + below) / 2.0 - spacing + spacing.min(1.0);
         let cells = CellRow { top: top + STATUS_LINE_HEIGHT + spacing, height };
         let under = CellRow { top: cells.top + height + spacing, height: below };
-        let status_y = top + STATUS_LINE_HEIGHT / 2.0;
+        LogLines { status_y: top + STATUS_LINE_HEIGHT / 2.0, cells, under, spacing }
+    }
+
+    /// Draws a server's status line and log.
+    pub(super) fn draw_log(&self, canvas: &mut Canvas, node: &NodeView) -> Html {
+        let (replica, LogLines { status_y, cells, under, spacing }) = (self.replica(node), self.log_lines(node));
         let markup = html! {
             g.replica.is-down[node.status == Status::Down] data-log=(node.name) {
                 @if self.election_width > 0.0 { (self.draw_election(canvas, node, cells)) }

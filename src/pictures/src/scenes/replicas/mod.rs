@@ -74,6 +74,8 @@ pub(crate) struct ReplicaScene {
     /// The key that counts the lesson's stock, and the icon for one item.
     stock_key: Option<(String, ItemIcon)>,
     min_visible_wait: Span,
+    /// Whether the timers are sprites.
+    is_animated: bool,
     /// A fingerprint of the columns and the rows' dimensions.
     layout_fingerprint: u64,
 }
@@ -146,6 +148,7 @@ impl ReplicaScene {
             named_clients: facts.lesson_text.stake.people.clone(),
             stock_key: facts.lesson_text.stake.inventory.as_ref().map(|shelf| (shelf.key.clone(), shelf.icon)),
             min_visible_wait,
+            is_animated: facts.is_animated,
             layout_fingerprint,
         })
     }
@@ -290,7 +293,8 @@ impl ReplicaScene {
         let shared = (shared, (self.election_width > 0.0).then(|| (self.first_to_time_out(), self.on_disks.votes)));
         let of = |node: &NodeView| {
             let (log, place) = (&node.log, hash_point(self.layout.position(node.id)));
-            let timer = node.election_timer.filter(|_| self.election_width > 0.0).map(|timer| timer.fires_at);
+            let timer = node.election_timer.filter(|_| self.election_width > 0.0);
+            let timer = timer.map(|timer| (timer.fires_at, self.still_time(node)));
             let ends = (
                 log.first_index,
                 log.last_index,

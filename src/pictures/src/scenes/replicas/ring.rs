@@ -3,8 +3,9 @@
 use core::f32::consts::TAU;
 
 use maud::{Html, html};
-use model::view::{NodeKind, NodeView, Role, RoleDetail, Status, View};
+use model::view::{NodeKind, NodeView, Role, RoleDetail, Status, TimerView, View};
 use model::words::epoch_ring_label;
+use sim::Time;
 
 use super::ReplicaScene;
 use crate::canvas::fingerprint::hash_value;
@@ -12,8 +13,9 @@ use crate::canvas::symbols::{draw_fault_badge, fault_badge_circle};
 use crate::canvas::{Anchor, Canvas, Point, Rect, TextStyle, Wording, point};
 use crate::layout::Layout;
 use crate::layout::names::name_room;
-use crate::node::timer_arc_path;
+use crate::motion::CueSink;
 use crate::number::{Coord, sin_cos};
+use crate::timers;
 
 /// The width of an abbreviated name, in rows that have no rings.
 const SHORT_NAME_WIDTH: f32 = 90.0;
@@ -49,10 +51,28 @@ impl ReplicaScene {
         ))
     }
 
+    /// Returns the timer that a server has around its ring.
+    fn arc_timer(&self, node: &NodeView) -> Option<TimerView> {
+        self.election_timer(node).filter(|_| node.status != Status::Down && node.heartbeat_timer.is_none())
+    }
+
+    pub(super) fn still_time(&self, node: &NodeView) -> Option<Time> {
+        timers::still_time(node, self.is_animated, self.snapshot.view.at)
+    }
+
+    /// Cues a server's election timer: around its ring, and in its row.
+    pub(crate) fn cue_timers(&self, node: &NodeView, sink: CueSink<'_>) {
+        if let Some(timer) = self.arc_timer(node) {
+            timers::cue_arc(node, timer, &self.layout, sink);
+        }
+        if let Some((timer, bar)) = self.timer_bar(node) {
+            bar.cue(node, timer, sink);
+        }
+    }
+
     pub(crate) fn draw_ring(&self, canvas: &mut Canvas, node: &NodeView) -> Html {
         let (view, radius, election) = (&self.snapshot.view, self.layout.ring_radius, self.replica(node).election);
         let is_up = node.status != Status::Down;
-        let timer = self.election_timer(node).filter(|_| is_up && node.heartbeat_timer.is_none());
         let has_epoch =
             self.has_large_rings && !self.is_introductory && is_up && node.epoch > 0 && !self.is_monitor(node);
         let epoch = epoch_ring_label(view.epoch_word, node.epoch);
@@ -66,7 +86,9 @@ impl ReplicaScene {
             canvas.reserve(Rect::between(badge.0, point(badge.0.x + badge.1, badge.0.y - badge.1)).translate(at));
         }
         html! {
-            @if let Some(timer) = timer { path.timer d=(timer_arc_path(timer, view.at, self.layout.timer_radius())) {} }
+            @if let Some((timer, now)) = self.arc_timer(node).zip(self.still_time(node)) {
+                (timers::draw_arc(&timers::remaining_arc_path(timer, now, Point::default(), self.layout.timer_radius())))
+            }
             circle.focus-ring r=(Coord(radius + 7.0)) {}
             circle.ring.t0[self.is_monitor(node)] r=(Coord(radius)) {}
             @if node.role_detail == Some(RoleDetail::Learner) { circle.ring.is-inner r=(Coord(radius - 3.5)) {} }

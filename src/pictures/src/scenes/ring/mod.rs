@@ -15,7 +15,7 @@ use model::View;
 use model::view::NodeView;
 use model::words::Voice;
 
-pub(crate) use self::server::draw_server_mark;
+pub(crate) use self::server::{cue_timers, draw_crowd_timers, draw_server_mark};
 use crate::canvas::fingerprint::{fingerprint, hash_point, hash_text};
 use crate::canvas::{Canvas, Rect};
 use crate::layout::Layout;

@@ -2,16 +2,17 @@
 
 use maud::{Html, html};
 use model::View;
-use model::view::{NodeKind, NodeView, Status};
+use model::view::{NodeKind, NodeView, Status, TimerView};
 use model::words::epoch_ring_label;
 use sim::Time;
 
 use crate::canvas::symbols::{cylinder_path, draw_fault_badge, fault_badge_circle, pipe_path};
 use crate::canvas::{Anchor, Canvas, Point, Rect, TextStyle, Wording, point};
+use crate::layout::Layout;
 use crate::layout::names::name_room;
-use crate::layout::{Layout, RING_RADIUS};
-use crate::node::{heartbeat_tick_paths, timer_arc_path, timer_start_path};
+use crate::motion::CueSink;
 use crate::number::Coord;
+use crate::timers;
 
 /// The radius of the smallest mark that has a line under its name.
 const TWO_LINE_RADIUS_MIN: f32 = 22.0;
@@ -40,15 +41,21 @@ pub(super) fn whole_name(node: &NodeView, layout: &Layout) -> Option<Wording> {
     Some(Wording::new(style, &node.name))
 }
 
-/// Draws a server around the origin.
-pub(crate) fn draw_server_mark(node: &NodeView, layout: &Layout, view: &View, canvas: &mut Canvas) -> Html {
+/// Draws a server around the origin, with its timers as they are at `now`. Without that, [`cue_timers`] has them.
+pub(crate) fn draw_server_mark(
+    node: &NodeView,
+    layout: &Layout,
+    view: &View,
+    now: Option<Time>,
+    canvas: &mut Canvas,
+) -> Html {
     let (at, radius) = (layout.position(node.id), layout.ring_radius);
     if !layout.is_crowd() {
         canvas.reserve(outer_bounds(at, layout));
     }
     let body = |x: f32, y: f32| Rect::around(Point::default(), radius * x, radius * y);
     html! {
-        @if node.status.is_up_or_paused() { (draw_timers(node, layout, view.at)) }
+        @if node.status.is_up_or_paused() { (draw_timers(node, layout, now)) }
         circle.focus-ring r=(Coord(layout.link_end_radius() + 4.0)) {}
         @match node.kind {
             NodeKind::Service => circle.ring r=(Coord(radius)) {},
@@ -93,21 +100,38 @@ fn draw_name_and_epoch(node: &NodeView, layout: &Layout, view: &View, canvas: &m
     canvas.text_in_group(layout.position(node.id), Anchor::middle(point(0.0, y)), &words)
 }
 
-fn draw_timers(node: &NodeView, layout: &Layout, now: Time) -> Html {
-    // The ticks are written for a full-size ring.
-    let scale = || format!("scale({}e-2)", (100.0 * layout.ring_radius / RING_RADIUS) as u32);
+/// Returns a server's election timer, unless it has heartbeats to send.
+fn election_timer(node: &NodeView) -> Option<TimerView> {
+    node.election_timer.filter(|_| node.heartbeat_timer.is_none())
+}
+
+fn draw_timers(node: &NodeView, layout: &Layout, now: Option<Time>) -> Html {
     html! {
-        @if let Some(timer) = node.heartbeat_timer {
-            @if !layout.is_crowd() {
-                @let (gone, left) = heartbeat_tick_paths(timer, now);
-                g transform=(scale()) { path.beat.is-gone d=(gone) {} path.beat.is-left d=(left) {} }
+        @if let Some(timer) = node.heartbeat_timer.filter(|_| !layout.is_crowd()) { (timers::draw_ticks(timer, now, layout)) }
+        @if let Some(timer) = election_timer(node) {
+            @if !layout.is_crowd() { circle.timer-track r=(Coord(layout.timer_radius())) {} }
+            @if let Some(now) = now {
+                @if !layout.is_crowd() { (timers::draw_start_tick(timer, layout)) }
+                (timers::draw_arc(&timers::remaining_arc_path(timer, now, Point::default(), layout.timer_radius())))
             }
-        } @else if let Some(timer) = node.election_timer {
-            @if !layout.is_crowd() {
-                circle.timer-track r=(Coord(layout.timer_radius())) {}
-                path.timer-start transform=(scale()) d=(timer_start_path(timer)) {}
-            }
-            path.timer d=(timer_arc_path(timer, now, layout.timer_radius())) {}
         }
     }
+}
+
+/// Cues the timers of a server that isn't in a crowd.
+pub(crate) fn cue_timers(node: &NodeView, layout: &Layout, sink: CueSink<'_>) {
+    if let Some(timer) = node.heartbeat_timer {
+        timers::cue_ticks(node, timer, layout, sink);
+    } else if let Some(timer) = node.election_timer {
+        timers::cue_start_tick(node, timer, layout, sink);
+        timers::cue_arc(node, timer, layout, sink);
+    }
+}
+
+/// Draws the timers of a crowd's servers as one path.
+pub(crate) fn draw_crowd_timers<'a>(nodes: impl Iterator<Item = &'a NodeView>, layout: &Layout, now: Time) -> Html {
+    let arc = |node: &NodeView| {
+        Some(timers::remaining_arc_path(election_timer(node)?, now, layout.position(node.id), layout.timer_radius()))
+    };
+    timers::draw_arc(&nodes.filter_map(arc).collect::<String>())
 }

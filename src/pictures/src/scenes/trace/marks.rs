@@ -1,5 +1,6 @@
 //! The marks of a sequence diagram. They take points, so time can run right or down.
 
+use maud::Html;
 use model::view::Status;
 
 use crate::canvas::symbols::draw_fault_badge;
@@ -60,13 +61,21 @@ pub(crate) struct Arrows(PathsByStyle);
 impl Arrows {
     /// Adds an arrow whose tip is at `to`.
     pub(crate) fn arrow(&mut self, canvas: &mut Canvas, hue: &'static str, from: Point, to: Point) {
+        let [base, one, other] = self.add_arrow(hue, from, to);
+        canvas.avoid_line(from, base);
+        canvas.avoid_line(one, other);
+    }
+
+    /// The same, unknown to any labels. Returns the middle and the corners of its head's base.
+    pub(super) fn add_arrow(&mut self, hue: &'static str, from: Point, to: Point) -> [Point; 3] {
         let length = from.distance(to).max(HEAD_LENGTH);
         let (base, spread) = (to.lerp(from, HEAD_LENGTH / length), HEAD_HALF_WIDTH / length);
         let (dx, dy) = ((to.y - from.y) * spread, (from.x - to.x) * spread);
-        self.line(canvas, "strand", hue, from, base);
-        canvas.avoid_line(point(base.x + dx, base.y + dy), point(base.x - dx, base.y - dy));
+        let (one, other) = (point(base.x + dx, base.y + dy), point(base.x - dx, base.y - dy));
+        self.0.path_for("strand", hue).move_to(from.x, from.y).line_to(base.x, base.y);
         let head = self.0.path_for("solid", hue).move_to(to.x, to.y);
-        head.line_to(base.x + dx, base.y + dy).line_to(base.x - dx, base.y - dy).push_relative("z");
+        head.line_to(one.x, one.y).line_to(other.x, other.y).push_relative("z");
+        [base, one, other]
     }
 
     /// Adds a message that ends in a cross at `at`. Returns the cross's reserved bounds.
@@ -88,6 +97,10 @@ impl Arrows {
     }
 
     pub(crate) fn draw(&self, canvas: &mut Canvas) {
-        canvas.add_markup(self.0.draw());
+        canvas.add_markup(self.markup());
+    }
+
+    pub(super) fn markup(&self) -> Html {
+        self.0.draw()
     }
 }

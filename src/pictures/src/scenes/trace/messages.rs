@@ -8,7 +8,9 @@ use sim::{Span, Time};
 use super::events::{KEY_HALF_HEIGHT, draw_key, key_width};
 use super::marks::{Arrows, OUTAGE_HALF_WIDTH};
 use super::{Trace, hue_class, wrapping_label};
+use crate::canvas::fingerprint::{fingerprint, hash_point, hash_text};
 use crate::canvas::{Anchor, Label, Point, Priority, Rect, TextStyle, Wording, line_path, point};
+use crate::motion::{Cue, Movement, Period, Pose, Sprite};
 use crate::node::selection_brackets_path;
 use crate::scenes::scene_canvas::SceneCanvas;
 use crate::snapshot::Selection;
@@ -21,6 +23,8 @@ const REPEAT_DISTANCE: f32 = 16.0;
 const LEFT_WORDS_ROOM: f32 = 36.0;
 /// The distance between an arrow's ends and the lifelines.
 const CLEARANCE: f32 = 4.0;
+/// The room for an arrow's head.
+const ARROW_WINDOW_WIDTH: f32 = 12.0;
 
 /// A message's way from row to row, as times with the y that it has then. A delay holds it between the middle two.
 struct Way([(Time, f32); 4]);
@@ -94,6 +98,13 @@ impl Trace<'_> {
         ]))
     }
 
+    /// Returns where a message in flight will arrive, if its whole way is one straight line.
+    fn straight_target(&self, message: &TraceMessage, way: &Way) -> Option<Point> {
+        let is_in_flight = message.ended_at().is_none() && self.view.now < message.arrives_at;
+        let is_straight = message.delay == Span::ZERO && message.sent_at >= self.axis.start;
+        (is_in_flight && is_straight).then(|| point(self.axis.x(message.arrives_at), way.y_at(message.arrives_at)))
+    }
+
     /// Draws a message as far as it has come, and returns the corners of its line.
     fn draw_message(
         &self,
@@ -126,8 +137,13 @@ impl Trace<'_> {
             let mark = arrows.lost(canvas, hue, from, cross);
             // Requests pile up at a receiver that is down, and its outage explains them all.
             fault = (end < arrives_at || message.content.role == MessageRole::Response).then_some((mark, "lost"));
+        } else if let Some(target) = self.straight_target(message, way).filter(|_| canvas.facts.is_animated) {
+            canvas.avoid_line(from, tip);
+            canvas.sprites.push(growing_arrow(message, hue, from, target));
         } else {
             arrows.arrow(canvas, hue, from, tip);
+            let is_held = (held_at..released_at).contains(&end);
+            canvas.needs_every_frame |= message.ended_at().is_none() && end < arrives_at && !is_held;
         }
         if end > arrives_at {
             // It waits along its receiver's row.
@@ -156,6 +172,20 @@ impl Trace<'_> {
         }
         corners
     }
+}
+
+/// Returns a message's whole arrow, which slides out of its sender's row.
+fn growing_arrow(message: &TraceMessage, hue: &'static str, from: Point, to: Point) -> (Cue, Sprite) {
+    let (length, mut arrow) = (from.distance(to), Arrows::default());
+    arrow.add_arrow(hue, point(-length, 0.0), Point::default());
+    let sprite = Sprite {
+        markup: html! { g.illustration { (arrow.markup()) } },
+        frame: Pose { at: from, degrees: from.direction_degrees(to) },
+        window: Some(Rect::new(0.0, -ARROW_WINDOW_WIDTH / 2.0, length + 1.0, ARROW_WINDOW_WIDTH)),
+        movement: Movement::through(&[0.0, length].map(Pose::at_x)),
+    };
+    let looks = fingerprint(&[hash_point(from), hash_point(to), hash_text(hue)]);
+    (Cue::new(looks, Period::between(message.sent_at, message.arrives_at)), sprite)
 }
 
 /// Makes a message pressable. A press on one that has arrived goes back to when it was in flight.

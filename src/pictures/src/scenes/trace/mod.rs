@@ -39,7 +39,13 @@ pub(super) struct Trace<'a> {
     pub axis: TimeAxis,
 }
 
-impl Trace<'_> {
+impl<'a> Trace<'a> {
+    /// Creates a trace whose lifelines and open spans grow with the clock.
+    pub(super) fn new(canvas: &mut SceneCanvas<'_>, view: &'a TraceView, rows: Rows, axis: TimeAxis) -> Self {
+        canvas.grow_along(&|at| axis.x(at));
+        Self { view, rows, axis }
+    }
+
     /// Returns the place of a moment on a process's row, if both are in the picture.
     pub(super) fn point(&self, process: ProcessId, at: Time) -> Option<Point> {
         self.rows.y(process).filter(|_| at >= self.axis.start).map(|y| point(self.axis.x(at), y))

@@ -62,7 +62,7 @@ impl Scene for TraceView {
                 outcomes::draw_at_row_end(canvas, outcome, y);
             }
         }
-        let trace = Trace { view: self, rows, axis };
+        let trace = Trace::new(canvas, self, rows, axis);
         trace.draw_lifelines(canvas);
         trace.draw_cuts(canvas);
         trace.draw_spans(canvas);

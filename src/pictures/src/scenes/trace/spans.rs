@@ -31,8 +31,9 @@ impl Trace<'_> {
         let (from, to) = (point(left, y), point(right, y));
         let (bounds, label) = match span.kind {
             TraceSpanKind::Value => {
-                let right = if span.to.is_none() { right + LIFELINE_OVERSHOOT } else { (right - 1.5).max(left + 1.0) };
-                return draw_band(canvas, span, Rect { left, top: y + VALUE_TOP, right, bottom: y + VALUE_BOTTOM });
+                let end = if span.to.is_none() { right + LIFELINE_OVERSHOOT } else { (right - 1.5).max(left + 1.0) };
+                let band = Rect { left, top: y + VALUE_TOP, right: end, bottom: y + VALUE_BOTTOM };
+                return draw_band(canvas, span, band, right);
             }
             TraceSpanKind::Waiting => {
                 let style = TextStyle::MUTED.class("halo");
@@ -99,11 +100,14 @@ pub(super) fn outage_words(view: &TraceView, span: &TraceSpan) -> Vec<Sentence> 
         .collect()
 }
 
-fn draw_band(canvas: &mut SceneCanvas<'_>, span: &TraceSpan, band: Rect) {
+/// Draws a value's band, which reaches a little beyond or short of `end`.
+fn draw_band(canvas: &mut SceneCanvas<'_>, span: &TraceSpan, band: Rect, end: f32) {
     let hue = if span.is_harm { "is-fault" } else { hue_class(span.hue) };
     let style = TextStyle::STRONG.larger(1).class("on-solid").class(hue);
     let words = canvas.say_each(&span.words);
-    draw_box(canvas, &["solid ", hue].concat(), band, Label::new(style, &words));
+    let class = ["solid ", hue].concat();
+    draw_box(canvas, &class, band, Label::new(style, &words));
+    canvas.continue_rect(end, &class, band.top, point(band.right, band.bottom));
 }
 
 /// Draws a box, with a label inside if that fits.

@@ -41,6 +41,7 @@ pub(super) fn draw(canvas: &mut SceneCanvas<'_>, view: &WatchersView, corner: Po
     let name_width = widest.min((canvas.width - corner.x) * 0.4);
     let span = Time((now.0 + now.0 / 8).max(SPAN_MIN.0).min(canvas.end.0));
     let axis = Scale::until(span, corner.x + name_width + 5.0, canvas.width - if has_losses { 28.0 } else { 2.0 });
+    canvas.grow_along(&|at| axis.at_time(at).min(axis.end));
     let is_roomy = pitch >= 28.0 && view.watchers.len() <= WATCHERS_WITH_REMARKS_MAX;
     // Thin rows have no gaps, and form one area.
     let gap = if pitch < 8.0 { -0.3 } else { (pitch - 12.5).clamp(1.0, 2.0) };

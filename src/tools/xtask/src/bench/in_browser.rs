@@ -2,13 +2,14 @@
 
 use std::process::Stdio;
 
+use super::Options;
 use super::measure::{MISSED_GOAL_PREFIX, MissedGoals};
 use crate::error::Result;
 use crate::project::{Priority, Project};
 use crate::site::{cutset, release};
 use crate::{browser, shell};
 
-pub(super) fn run(project: &Project, script_name: &str) -> Result<MissedGoals> {
+pub(super) fn run(project: &Project, script_name: &str, options: &Options) -> Result<MissedGoals> {
     browser::set_up(project, &[])?;
     release::build(project, &release::Options::default())?;
     browser::ensure_node_modules(project)?;
@@ -19,6 +20,9 @@ pub(super) fn run(project: &Project, script_name: &str) -> Result<MissedGoals> {
         .current_dir(project.path("tests/browser"))
         .envs(browser::env_vars(project))
         .env("CUTSET", cutset::build(project, Priority::Normal)?)
+        .envs(options.other_page.iter().map(|url| ("BESIDE", url)))
+        // The script runs in another folder.
+        .envs(options.other_site.iter().filter_map(|site| Some(("AGAINST", std::path::absolute(site).ok()?))))
         .stderr(Stdio::inherit());
     let output = node.output().map_err(|error| shell::launch_error(&node, &error))?;
 

@@ -47,6 +47,7 @@ const RELEASE_TIER_SPECS: &[&str] = &[
     "in-sight",
     "lab-mounts",
     "looks",
+    "motion",
     "offline",
     "offline-updates",
     "own-raft",

@@ -227,11 +227,11 @@ fn mount_panel(handle: &LabHandle) -> Vec<Mounted> {
         .collect()
 }
 
-fn on_frame(handle: &LabHandle) {
-    if handle.state.details.open_sheet.get_untracked().is_some() {
-        sheet_playheads::move_to_current_time(handle);
-        panels::compare::animate_messages(&handle.state, &handle.figure);
-    }
+fn on_frame(handle: &LabHandle) -> bool {
+    let Some(sheet) = handle.state.details.open_sheet.get_untracked() else { return false };
+    sheet_playheads::move_to_current_time(handle);
+    let is_comparing = panels::compare::animate_messages(&handle.state, &handle.figure);
+    is_comparing || matches!(sheet.tab(), Tab::Messages | Tab::Machines)
 }
 
 fn show_sheet(handle: &LabHandle, sheet: Sheet) {

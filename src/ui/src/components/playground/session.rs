@@ -22,7 +22,7 @@ use viz::figure::handle::LabHandle;
 use viz::lab::sheet::Sheet;
 use viz::lab::state::LabState;
 use viz::live::mount::{mount_lab, mounted_handle};
-use viz::live::{frame, motion};
+use viz::live::{frame, stage};
 use viz::playground::hints::draw_usage_hints;
 use viz::playground::map::{self, Map};
 use viz::playground::places::{self, Places};
@@ -523,7 +523,7 @@ fn map_for_dragging(state: &LabState, id: ProcessId) -> Result<Map, String> {
 /// Draws the stage as this map.
 fn show_map(state: &LabState, map: Option<Map>) {
     map::set_current(map);
-    motion::redraw_with_new_positions(state);
+    stage::redraw_with_new_positions(state);
     // The requests at the servers are drawn by a part of their own.
     state.refresh();
     frame::request_frame();

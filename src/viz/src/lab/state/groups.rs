@@ -120,6 +120,8 @@ pub struct Details {
 pub struct Sizes {
     /// The stage's layout and size.
     pub viewport: ArcRwSignal<Viewport>,
+    /// The width and the height of the stage's element, in px.
+    pub(crate) stage_room: Cell<(f32, f32)>,
     /// The width available to charts and diagrams.
     pub(crate) chart_width: ArcRwSignal<ChartWidth>,
     /// The timeline's width, in px.
@@ -132,6 +134,7 @@ impl Default for Sizes {
     fn default() -> Self {
         Self {
             viewport: ArcRwSignal::new(Viewport::WIDE),
+            stage_room: Cell::new(Viewport::WIDE.size()),
             chart_width: ArcRwSignal::new(ChartWidth::Column),
             timeline_px: ArcRwSignal::new(TimelineScale::DEFAULT_WIDTH_PX),
             timeline_scale: Cell::new(TimelineScale::UNDRAWN),

@@ -159,6 +159,8 @@ impl LabState {
             withholds_answer: self.withholds_answer(),
             invites_cut: self.invites_cut(),
             playing: self.playback.playing.get(),
+            is_animated: false,
+            reduces_motion: self.playback.reduced_motion.get(),
             slowdown: self.playback.slowdown.get(),
             is_playback_update: self.playback.is_playback_update.get(),
             selection: self.focus.selection.get(),

@@ -111,7 +111,7 @@ pub(super) fn on_click(handle: &LabHandle, e: &Event) {
         && let (Some(a), Some(b)) = (process_id_attribute(&link, "data-a"), process_id_attribute(&link, "data-b"))
     {
         handle.send(CoreCommand::ToggleLink(a, b));
-    } else if closest(e, ".stage-svg").is_some() && state.cut_tools.picked_sides.with_untracked(Option::is_none) {
+    } else if closest(e, menu::STAGE).is_some() && state.cut_tools.picked_sides.with_untracked(Option::is_none) {
         state.select(Selection::Nothing);
     }
 }

@@ -19,8 +19,8 @@ use crate::dom::events::{Listener, closest, process_id_attribute, with_current_f
 use crate::dom::page::document;
 use crate::figure::command::{Command, CoreCommand};
 use crate::figure::handle::LabHandle;
-use crate::live::{chunks, motion};
-use crate::panels::menu;
+use crate::live::{chunks, stage};
+use crate::panels::menu::{self, STAGE};
 
 /// The length of a press that opens a menu.
 const LONG_PRESS_MS: u32 = 500;
@@ -122,11 +122,11 @@ fn server_under_message(e: &Event) -> Option<ProcessId> {
 /// Returns the message under the pointer in a crowded scene, where messages share elements.
 fn message_at_position(handle: &LabHandle, e: &MouseEvent) -> Option<Selection> {
     closest(e, ".is-crowd")?;
-    motion::crowd_message_at(&handle.state, stage_position(handle, e)?).map(Selection::Message)
+    stage::crowd_message_at(&handle.state, stage_position(handle, e)?).map(Selection::Message)
 }
 
 fn on_click(handle: &LabHandle, hand: &Rc<PointerState>, e: &Event) {
-    let on_stage = closest(e, ".stage-svg").is_some();
+    let on_stage = closest(e, STAGE).is_some();
     // Lifting a finger after a long press clicks whatever is now under it. Keyboard clicks have a `detail` of 0.
     let pressed = e.dyn_ref::<MouseEvent>().is_some_and(|e| e.detail() > 0);
     if hand.ignores_next_click.replace(false) && (on_stage || pressed) {
@@ -187,7 +187,7 @@ fn on_link_pressed(handle: &LabHandle, hand: &PointerState, e: &Event, a: Proces
 }
 
 fn on_context_menu(handle: &LabHandle, hand: &Rc<PointerState>, e: &Event) {
-    let Some(mouse) = e.dyn_ref::<MouseEvent>().filter(|_| closest(e, ".stage-svg").is_some()) else { return };
+    let Some(mouse) = e.dyn_ref::<MouseEvent>().filter(|_| closest(e, STAGE).is_some()) else { return };
     e.prevent_default();
     drop(hand.long_press.take());
     // The browser's own long press may come after ours, when the page has moved under the finger.
@@ -220,7 +220,7 @@ fn on_pointer_down(handle: &LabHandle, hand: &Rc<PointerState>, event: &Event) {
     if e.button() != 0 || drags::is_on_timeline_or_diagram(e) {
         return;
     }
-    let on_stage = closest(e, ".stage-svg").is_some();
+    let on_stage = closest(e, STAGE).is_some();
     let thing = target_at(handle, e);
     if on_stage && (hand.is_touch.get() || thing != Selection::Nothing) {
         start_long_press_timer(handle, hand, thing, client_position(e));
@@ -231,7 +231,7 @@ fn on_pointer_down(handle: &LabHandle, hand: &Rc<PointerState>, event: &Event) {
 /// Closes the open menu on a press outside it. That press does nothing else.
 fn dismiss_menu_if_outside(handle: &LabHandle, hand: &PointerState, e: &PointerEvent) {
     if closest(e, ".menu, [data-do=menu]").is_none() && menu::close_without_refocusing(&handle.state) {
-        hand.ignores_next_click.set(closest(e, ".stage-svg").is_some());
+        hand.ignores_next_click.set(closest(e, STAGE).is_some());
     }
 }
 
@@ -244,7 +244,7 @@ fn drag_for_target(handle: &LabHandle, e: &PointerEvent, thing: Selection) -> Op
         || matches!(thing, Selection::Nothing | Selection::Link(..));
     // A stroke that can't cut anyway is explained wherever it starts.
     let is_in_vain = !state.allows_cuts() && closest(e, ".can-move, [data-playground]").is_none();
-    let ground = closest(e, ".stage-svg, .invitation").is_some() && (is_free || is_in_vain);
+    let ground = closest(e, STAGE).or_else(|| closest(e, ".invitation")).is_some() && (is_free || is_in_vain);
     let at = stage_position(handle, e).filter(|_| ground)?;
     Some(if state.allows_cuts() { Drag::Stroke(Stroke::starting_at(at), false) } else { Drag::InVain(at) })
 }

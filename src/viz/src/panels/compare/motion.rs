@@ -59,14 +59,14 @@ fn child_svg_transforms(group: &Element) -> Vec<SvgTransform> {
     found
 }
 
-/// Moves the second run's messages to their current positions.
-pub fn animate_messages(state: &LabState, figure: &HtmlElement) {
+/// Moves the second run's messages to their current positions. Returns whether there is a second run.
+pub fn animate_messages(state: &LabState, figure: &HtmlElement) -> bool {
     let moving = state.extensions.get_or_default::<RefCell<Option<AnimatedRun>>>();
     let mut moving = moving.borrow_mut();
     let drawn = state.extensions.get_or_default::<DrawnPicture>().0.borrow().clone();
     let Some(picture) = drawn.filter(|_| state.comparison.second.borrow().is_some()) else {
         *moving = None;
-        return;
+        return false;
     };
     if moving.as_ref().is_none_or(|known| !Rc::ptr_eq(&known.picture, &picture)) {
         *moving = Some(AnimatedRun::new(figure, picture));
@@ -74,4 +74,5 @@ pub fn animate_messages(state: &LabState, figure: &HtmlElement) {
     if let Some(moving) = &mut *moving {
         moving.animate_messages(state.now(), state.playback.reduced_motion.get());
     }
+    true
 }

@@ -39,6 +39,7 @@ fn draw_tag(canvas: &mut SceneCanvas<'_>, trace: &Trace<'_>, message: &TraceMess
     let Some((from, to)) = ends(trace, message).filter(|_| is_straight) else { return };
     let flown = trace.view.now.since(message.sent_at).0 as f32 / message.latency().0.max(1) as f32;
     let behind_tip = (flown.min(1.0) - 21.0 / from.distance(to).max(1.0)).max(0.35 * flown.min(1.0));
+    canvas.needs_every_frame |= flown < 1.0;
     let half_width = canvas.text_width(TextStyle::STRONG, text) / 2.0 + canvas.desktop_or_phone(5.0, 3.0);
     let places = [0.62_f32, 0.45, 0.3]
         .map(|part| Rect::around(from.lerp(to, part.min(behind_tip)), half_width, TAG_HALF_HEIGHT));

@@ -55,7 +55,7 @@ impl Scene for ClocksView {
             canvas.reserve(Rect { left, top: y - 2.0, right, bottom: y + 2.0 });
         }
         canvas.reserve(footer);
-        let trace = Trace { view: &self.trace, rows, axis };
+        let trace = Trace::new(canvas, &self.trace, rows, axis);
         if let StampEvidence::Vectors { writes, .. } = &self.evidence {
             vectors::draw_pasts(canvas, &trace, writes);
         }

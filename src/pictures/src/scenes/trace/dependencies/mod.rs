@@ -81,7 +81,7 @@ impl Scene for DependenciesView {
         let (left, right) = (rows.left + 8.0, canvas.width - 12.0);
         let axis = TimeAxis::linear(self.trace.since, axis_end(self, canvas.end), left, right);
         axis.draw(canvas, &self.trace, layout.axis_y);
-        let trace = Trace { view: &self.trace, rows, axis };
+        let trace = Trace::new(canvas, &self.trace, rows, axis);
         failures::draw_periods(canvas, self, &trace, &layout);
         for &(_, y) in &trace.rows.all[self.dependencies.len()..] {
             canvas.line("guide", point(left, y), point(right, y));
