@@ -1,6 +1,6 @@
 //! A lab's pictures, as functions from [`facts::LabFacts`] to markup. `README.md` describes them.
 //!
-//! It knows no signal, no DOM and no protocol, so the same code draws the posters natively and every frame in the page.
+//! It knows no signal, no DOM and no protocol, so the same code draws the posters natively and the live lab in the page.
 
 pub mod canvas;
 mod client;

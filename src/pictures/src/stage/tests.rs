@@ -84,7 +84,7 @@ fn no_working_link_of_a_client_crosses_the_line_of_a_cut() {
             state.seek(block.lab.poster);
             state.apply_action(Action::Partition { groups: servers.chunks(size).map(<[_]>::to_vec).collect() });
             for ms in [0, 300, 1_500] {
-                state.seek(block.lab.poster + sim::Span::from_millis(ms));
+                state.seek(block.lab.poster + Span::from_millis(ms));
                 let (view, case) = (&state.snapshot().view, format!("{}, groups of {size}", block.lab.number));
                 in_rows += pictures(&state).iter().map(|it| count_links_past_cuts(&it.layout, &case)).sum::<usize>();
                 on_rings += count_links_past_cuts(&Layout::of(view, crate::viewport::Viewport::WIDE), &case);

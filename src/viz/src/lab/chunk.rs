@@ -21,7 +21,7 @@ pub enum ChunkKind<'a> {
     Protocol,
     /// Draws a scene. A lab waits for it.
     Scene,
-    /// Holds the rest of a protocol, and is fetched once the first lab is mounted.
+    /// Holds the rest of a protocol, and is fetched while a lab of that protocol opens.
     Queries {
         /// The protocol's name.
         protocol: &'a str,
