@@ -40,6 +40,11 @@ pub trait ReportsService<P: Protocol> {
         false
     }
 
+    /// Returns whether a process can change the supplies without a note, just by receiving a message.
+    fn changes_supplies_silently(&self, _receiver: ProcessId) -> bool {
+        false
+    }
+
     /// Returns a time within which it recovers, if it ever does by itself.
     fn recovery_time(&self) -> Span {
         Span::ZERO

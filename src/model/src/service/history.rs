@@ -77,6 +77,7 @@ fn instant_of<P: ProtocolView>(protocol: &P, event: &Event<P>) -> Option<Instant
     match &event.kind {
         EventKind::Started => Some(plain),
         EventKind::Requested { .. } | EventKind::Refused { .. } => None,
+        EventKind::Delivered { .. } => protocol.service().changes_supplies_silently(event.process?).then_some(plain),
         EventKind::Noted(note) => match P::timeline_change(event.process?, note) {
             Some(TimelineChange::RoleChanged(Role::Leader, _)) => {
                 Some(Instant { event: Some(event.id), leader: event.process, ..plain })
@@ -110,7 +111,7 @@ impl Track {
         let is_usual = obstacle.as_ref().is_some_and(Obstacle::is_usual_at_startup);
         if let Some(open) = self.outages.last_mut().filter(|last| last.to.is_none()) {
             if access.is_out && (is_usual || !open.is_startup) {
-                return;
+                return open.add_reason(obstacle, access.also_absent, instant.at);
             }
             open.to = Some(instant.at);
             open.ended_by = instant.event;
@@ -135,12 +136,15 @@ impl Track {
     fn record_shares(&mut self, access: &Access, at: Time) {
         let is_short = access.open_shares < access.all_shares;
         match self.partial_outages.last_mut().filter(|last| last.to.is_none()) {
-            Some(open) if !is_short => open.to = Some(at),
-            None if is_short && access.all_shares > 1 => {
-                let outage = Outage::new(self.subject.operation, at, None);
-                self.partial_outages.push(Outage { is_startup: at == Time::ZERO, ..outage });
-            }
-            _ => {}
+            Some(open) if is_short => open.add_reason(access.obstacle.clone(), access.also_absent.clone(), at),
+            Some(open) => open.to = Some(at),
+            None if is_short && access.all_shares > 1 => self.partial_outages.push(Outage {
+                obstacle: access.obstacle.clone(),
+                also_absent: access.also_absent.clone(),
+                is_startup: at == Time::ZERO,
+                ..Outage::new(self.subject.operation, at, None)
+            }),
+            None => {}
         }
     }
 
@@ -155,9 +159,10 @@ impl Track {
 
 fn as_known_at(outages: &[Outage], now: Time) -> Vec<Outage> {
     let begun = &outages[..outages.partition_point(|outage| outage.from <= now)];
-    let known = |outage: &Outage| match outage.to {
-        Some(to) if to > now => Outage { to: None, new_leader: None, ended_by: None, ..outage.clone() },
-        _ => outage.clone(),
+    let known = |outage: &Outage| {
+        let mut known = outage.clone();
+        known.later_reasons.retain(|reason| reason.at <= now);
+        if outage.to > Some(now) { Outage { to: None, new_leader: None, ended_by: None, ..known } } else { known }
     };
     begun.iter().map(known).collect()
 }

@@ -57,7 +57,7 @@ pub(crate) fn sight<'a>(
         subject.client.map_or_else(|| is_asked_by(record.id.client), |client| client == record.id.client)
             && belongs_to(&record.op, subject.operation)
     };
-    let (mut ended, mut pending) = (Vec::new(), Vec::new());
+    let (mut ended, mut pending, mut carried_over) = (Vec::new(), Vec::new(), 0);
     let mut slowest_success: LiteMap<ProcessId, Span> = LiteMap::new();
     for record in history.iter().filter(is_of_subject) {
         match end_by(record, now) {
@@ -67,6 +67,7 @@ pub(crate) fn sight<'a>(
                 let slowest = slowest_success.entry(record.id.client).or_default();
                 *slowest = at.since(record.invoked_at).max(*slowest);
                 ended.extend((record.invoked_at >= since).then_some((record, outcome)));
+                carried_over += u32::from(record.invoked_at < since && since < at);
             }
         }
     }
@@ -95,6 +96,7 @@ pub(crate) fn sight<'a>(
         period: None,
         overdue,
         is_overtaken: pending.first().is_some_and(|slow| overtakes(slow)),
+        carried_over,
         has_pending,
         is_searching: false,
         latest_failure: latest_failure.and_then(|record| record.completion_event),

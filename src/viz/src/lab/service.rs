@@ -86,15 +86,9 @@ impl ServiceReport {
     /// Lists the faults behind the trouble, and the event that ended it. A service that simply works needs no answer.
     pub(crate) fn explanation(&self, run: &Run, wording: &ServiceWording) -> Option<Explanation> {
         let failure = self.news.fact.seen.latest_failure.filter(|_| self.news.fact.is_troubled());
-        let of_obstacle = self.news.reason(self.now).and_then(|Reason { obstacle, also_absent, at }| {
-            // By themselves, the other absences would pass for the cause.
-            let mut events = Some(run.faults_behind(obstacle, at)).filter(|faults| !faults.is_empty())?;
-            for fault in also_absent.iter().flat_map(|absence| run.faults_behind(&Obstacle::Dependency(*absence), at)) {
-                // One cut can be behind several absences.
-                if let Err(place) = events.binary_search_by_key(&fault.id, |other| other.id) {
-                    events.insert(place, fault);
-                }
-            }
+        let reasons = self.news.reasons(self.now);
+        let of_obstacle = reasons.first().and_then(|first| {
+            let (mut events, at) = (faults_behind_all(run, &reasons), first.at);
             events.drain(..events.len().saturating_sub(FAULTS_MAX));
             let last_fault = events.last()?.id;
             let end = self.news.past_outages.last().and_then(|outage| outage.ended_by).or(failure);
@@ -105,8 +99,25 @@ impl ServiceReport {
                 events.extend(meanwhile.rfind(|it| it.kind == EventKind::FaultRepair && it.id > last_fault));
             }
             events.extend(end);
-            Explanation::of_events(events, wording.rule_behind(obstacle))
+            Explanation::of_events(events, reasons.iter().find_map(|reason| wording.rule_behind(&reason.obstacle)))
         });
         of_obstacle.or_else(|| failure.map(Explanation::of_event))
     }
+}
+
+/// Returns the faults behind some reasons, each once and in order.
+fn faults_behind_all(run: &Run, reasons: &[Reason]) -> Vec<EventView> {
+    let mut all: Vec<EventView> = Vec::new();
+    for Reason { obstacle, also_absent, at } in reasons {
+        let own = run.faults_behind(obstacle, *at);
+        // By themselves, the other absences would pass for the cause.
+        let others = if own.is_empty() { &[] } else { &also_absent[..] };
+        let of_others = others.iter().flat_map(|absence| run.faults_behind(&Obstacle::Dependency(*absence), *at));
+        for fault in own.into_iter().chain(of_others) {
+            if let Err(place) = all.binary_search_by_key(&fault.id, |other| other.id) {
+                all.insert(place, fault);
+            }
+        }
+    }
+    all
 }

@@ -8,10 +8,13 @@ use serde::{Deserialize, Serialize};
 use sim::{EventId, OpId, ProcessId, Span, Time};
 
 pub use self::disruption::Disruption;
-pub use self::news::{Reason, ServiceNews};
+pub use self::news::{PartialOutage, ServiceNews};
 pub use self::obstacle::{Absence, Headcount, Hitch, MonitorTrouble, Obstacle, Population, Support, Trouble};
 use crate::collections::members::Members;
 use crate::op::Op;
+
+/// The most reasons that an outage keeps after its first.
+const LATER_REASONS_MAX: usize = 8;
 
 /// The state of a system's service at one moment, and what has happened to it until then.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -120,6 +123,9 @@ pub struct Seen {
     /// Whether a request that began after the oldest slow one has succeeded.
     #[serde(skip)]
     pub is_overtaken: bool,
+    /// The requests that began before the time in question, and have succeeded in it. They aren't among the others.
+    #[serde(skip)]
+    pub carried_over: u32,
     /// Whether any request is under way.
     pub has_pending: bool,
     /// Whether a client is waiting for a server that can't answer, and will try another.
@@ -142,6 +148,8 @@ pub struct Outage {
     pub obstacle: Option<Obstacle>,
     /// The other machines whose absence stopped a share of it then.
     pub also_absent: Vec<Absence>,
+    /// What has kept it going since, in order.
+    pub later_reasons: Vec<Reason>,
     /// The server that led until it began.
     pub former_leader: Option<ProcessId>,
     /// The server whose election or promotion ended it.
@@ -150,6 +158,14 @@ pub struct Outage {
     pub ended_by: Option<EventId>,
     /// Whether it is only the time that the system takes to start.
     pub is_startup: bool,
+}
+
+/// All that is in the way of an operation at one time.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Reason {
+    pub obstacle: Obstacle,
+    pub also_absent: Vec<Absence>,
+    pub at: Time,
 }
 
 /// A write that a leader once had in its log, and that is gone.
@@ -253,10 +269,26 @@ impl Outage {
             to,
             obstacle: None,
             also_absent: Vec::new(),
+            later_reasons: Vec::new(),
             former_leader: None,
             new_leader: None,
             ended_by: None,
             is_startup: false,
+        }
+    }
+
+    /// Returns its reasons, from the first on.
+    pub fn reasons(&self) -> impl Iterator<Item = Reason> {
+        let first = |obstacle| Reason { obstacle, also_absent: self.also_absent.clone(), at: self.from };
+        self.obstacle.clone().map(first).into_iter().chain(self.later_reasons.iter().cloned())
+    }
+
+    /// Records what is in the way at a time, unless it has had that reason.
+    pub(crate) fn add_reason(&mut self, obstacle: Option<Obstacle>, also_absent: Vec<Absence>, at: Time) {
+        let Some(obstacle) = obstacle else { return };
+        let is_known = self.reasons().any(|known| known.obstacle == obstacle && known.also_absent == also_absent);
+        if !is_known && self.later_reasons.len() < LATER_REASONS_MAX {
+            self.later_reasons.push(Reason { obstacle, also_absent, at });
         }
     }
 

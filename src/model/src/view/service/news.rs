@@ -2,7 +2,7 @@
 
 use sim::{ProcessId, Span, Time};
 
-use super::{Absence, Obstacle, Operation, Outage, Service, ServiceFact, ServiceState, Support, Whole};
+use super::{Obstacle, Operation, Outage, Reason, Service, ServiceFact, ServiceState, Support, Whole};
 use crate::collections::members::Members;
 
 /// The worst that is true of a service now or, if all is well, what has happened to it.
@@ -23,21 +23,21 @@ pub struct ServiceNews {
     pub left_behind: Members,
     /// The outages that have ended, for everyone or else for one client. Empty while there is trouble.
     pub past_outages: Vec<Outage>,
-    /// For how long it didn't work for some of the data, if that has ended and was clearly longer than those outages.
-    pub past_partial_outage: Option<Span>,
+    /// Set if it didn't work for some of the data, and that has ended and was clearly longer than those outages.
+    pub past_partial_outage: Option<PartialOutage>,
     /// Whether the only past outage prolonged the system's start, so that it had never worked before.
     pub has_started_late: bool,
     /// Whether it is about a store behind servers that answer other clients by themselves.
     pub is_of_inner_store: bool,
 }
 
-/// All that is in the way of an operation.
-#[derive(Clone, Copy, Debug)]
-pub struct Reason<'a> {
-    pub obstacle: &'a Obstacle,
-    pub also_absent: &'a [Absence],
-    /// A time at which it held.
-    pub at: Time,
+/// The times in which an operation didn't work for some of the data, taken together.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct PartialOutage {
+    pub length: Span,
+    /// The part of that in which it didn't work at all.
+    pub length_for_all: Span,
+    pub reasons: Vec<Reason>,
 }
 
 impl Service {
@@ -71,13 +71,24 @@ impl Service {
                 let is_before = |it: &Outage| (it.client, it.to) == (only.client, Some(only.from));
                 news.has_started_late = self.outages.iter().any(|it| it.is_startup && is_before(it));
             }
-            let length = |outage: &Outage| outage.to.map_or(0, |to| to.since(outage.from).0);
-            let partial =
-                self.partial_outages.iter().filter(|outage| has_ended_since(outage, news.fact.operation, since));
-            let (partial, whole): (u64, u64) = (partial.map(length).sum(), news.past_outages.iter().map(length).sum());
-            news.past_partial_outage = (partial > whole + whole / 4).then_some(Span(partial));
+            let whole: u64 = news.past_outages.iter().map(ended_length).sum();
+            let partial = self.partial_outage_since(news.fact.operation, since);
+            news.past_partial_outage = (partial.length.0 > whole + whole / 4).then_some(partial);
         }
         Some(news)
+    }
+
+    fn partial_outage_since(&self, operation: Operation, since: Time) -> PartialOutage {
+        let partial = || self.partial_outages.iter().filter(|outage| has_ended_since(outage, operation, since));
+        let is_within = |whole: &&Outage| {
+            let mut around = partial().filter(|it| it.from <= whole.from && whole.to <= it.to);
+            (whole.operation, whole.client) == (operation, None) && around.next().is_some()
+        };
+        PartialOutage {
+            length: Span(partial().map(ended_length).sum()),
+            length_for_all: Span(self.outages.iter().filter(is_within).map(ended_length).sum()),
+            reasons: partial().flat_map(Outage::reasons).collect(),
+        }
     }
 
     fn news_of(&self, overall: &ServiceFact) -> ServiceNews {
@@ -150,14 +161,14 @@ impl ServiceNews {
         }
     }
 
-    /// Returns the reason for the trouble, or else for the latest outage.
-    pub fn reason(&self, now: Time) -> Option<Reason<'_>> {
-        Some(match self.past_outages.last() {
-            Some(outage) => {
-                Reason { obstacle: outage.obstacle.as_ref()?, also_absent: &outage.also_absent, at: outage.from }
-            }
-            None => Reason { obstacle: self.fact.obstacle.as_ref()?, also_absent: &self.fact.also_absent, at: now },
-        })
+    /// Returns the reason for the trouble, or else all that the latest outage had, in order.
+    pub fn reasons(&self, now: Time) -> Vec<Reason> {
+        let present = |obstacle| Reason { obstacle, also_absent: self.fact.also_absent.clone(), at: now };
+        match (&self.past_partial_outage, self.past_outages.last()) {
+            (Some(partial), _) => partial.reasons.clone(),
+            (None, Some(outage)) => outage.reasons().collect(),
+            (None, None) => self.fact.obstacle.clone().map(present).into_iter().collect(),
+        }
     }
 
     /// Returns the total length of the past outages.
@@ -171,6 +182,11 @@ impl ServiceNews {
         let is_whole = self.fact.also_absent.is_empty() && self.left_behind.is_empty();
         !self.fact.is_troubled() && is_whole && self.fact.seen.earlier_failures == 0 && !had_outage
     }
+}
+
+/// Returns an outage's length in µs, or 0 while it lasts.
+fn ended_length(outage: &Outage) -> u64 {
+    outage.to.map_or(0, |to| to.since(outage.from).0)
 }
 
 fn has_ended_since(outage: &Outage, operation: Operation, since: Time) -> bool {

@@ -97,10 +97,11 @@ impl ServiceWording {
     fn main_news(&self, news: &ServiceNews, now: Time) -> Sentence {
         let fact = &news.fact;
         let has_catch = matches!(fact.support, Some(Support::Rivals { .. } | Support::Livelock));
-        if let (Some(length), false) = (news.past_partial_outage.map(brief), has_catch) {
+        if let (Some(partial), false) = (&news.past_partial_outage, has_catch) {
+            let length = brief(partial.length);
             let Topic { what, n } = topic_of(fact.operation);
             let some = if fact.operation == Operation::Processing { say!("partitions") } else { say!("keys") };
-            return match news.past_downtime(now) {
+            return match partial.length_for_all {
                 Span::ZERO => say!(
                     service_stopped_in_part,
                     "For {length}, {what} stopped for some {some}, and {n|has|have} resumed"

@@ -60,6 +60,12 @@ fn nothing_seen(fact: &ServiceFact, what: &Sentence) -> Sentence {
         say!(service_is_impaired, "Nothing blocks {what}, but a slow machine or a bad link may get in the way")
     } else if fact.seen.has_pending {
         say!(request_is_under_way, "[A request] is under way, and it's too early to tell how it will end")
+    } else if fact.seen.carried_over > 0 {
+        say!(
+            only_earlier_succeeded,
+            "{n} {n|[request]|[requests]} that {n|was|were} under way {n|has|have} succeeded, and no new one has come",
+            n = count(fact.seen.carried_over),
+        )
     } else {
         say!(no_request_to_tell, "No new [request] has shown yet whether the system still works")
     }

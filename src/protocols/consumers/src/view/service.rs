@@ -32,6 +32,11 @@ impl ReportsService<Self> for Consumers {
         !matches!(note, Note::Appended { .. } | Note::ProducerRetries | Note::ProducerQueueFull)
     }
 
+    /// A batch begins with the broker's answer, and ends with the warehouse's.
+    fn changes_supplies_silently(&self, receiver: ProcessId) -> bool {
+        self.layout.consumers().any(|consumer| consumer == receiver)
+    }
+
     /// A rebalance waits for a session or a poll deadline, and a consumer may have a whole batch to finish first.
     fn recovery_time(&self) -> Span {
         let batch = self.config.record_time.0 * u64::from(self.config.max_poll_records);

@@ -51,6 +51,7 @@ pub(crate) enum Difference {
         operation: Operation,
         client: Option<ProcessId>,
         baseline: Span,
+        is_one_outage: bool,
     },
     /// Requests of several people that fared alike.
     Requests(Vec<RequestDifference>),
@@ -253,11 +254,12 @@ impl<'a> Runs<'a> {
         let (operation, client) = (news.fact.operation, news.past_outages.last().and_then(|outage| outage.client));
         let outages = baseline.service.outages.iter().filter(|it| (it.operation, it.client) == (operation, client));
         let outages = outages.filter(|outage| !outage.is_startup && outage.to > Some(from));
+        let is_one_outage = outages.clone().count() == 1;
         let downtime = Span(outages.map(|outage| outage.length(now).0).sum());
         let own = news.past_downtime(now).0;
         let difference = match own.abs_diff(downtime.0) {
             gap if own > 0 && gap <= jitter.0 => Difference::SameDowntime,
-            _ => Difference::Downtime { operation, client, baseline: downtime },
+            _ => Difference::Downtime { operation, client, baseline: downtime, is_one_outage },
         };
         (downtime > jitter && operation != Operation::Uptime).then_some(difference)
     }

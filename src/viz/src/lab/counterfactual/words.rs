@@ -111,8 +111,9 @@ impl<'a> Wording<'a> {
                 let what = self.service.operation(*operation, clients);
                 say!(effect_spared, "{without}, {what} would be stopped")
             }
-            Difference::Downtime { operation, client, baseline } => {
+            Difference::Downtime { operation, client, baseline, is_one_outage } => {
                 let (what, length) = (self.service.operation(*operation, client.as_slice()), brief(*baseline));
+                let length = if *is_one_outage { length } else { say!("{length} in all") };
                 say!(effect_downtime, "{without}, {what} would have stopped for {length}")
             }
             Difference::Requests(requests) if requests.iter().any(|request| request.is_superseded) => {

@@ -14,7 +14,7 @@ use registry::Scenario;
 use sim::rng::{DrawPurpose, KeyedRng, scale};
 use sim::{Action, ClockChange, Initiator, MessageSelector, ProcessId, Span, Time};
 
-use super::probe::{Probe, false_outages};
+use super::probe::{Probe, false_outages, unrecorded_stops};
 use super::recount::Pair;
 use super::{effect, opened};
 use crate::lab::fixture::{course_labs, playground_labs};
@@ -211,6 +211,7 @@ impl Visit {
         mistakes.extend(false_outages(&pair.runs[0], service));
         mistakes
             .extend(service.facts.iter().filter(|it| !pair.has_seen(it)).map(|it| format!("it hasn't seen {it:?}")));
+        mistakes.extend(unrecorded_stops(service));
         let stake = &self.state.lesson_text.stake;
         mistakes.extend(
             effect.difference.iter().filter(|it| !pair.confirms(it, stake)).map(|it| format!("{it:?} is false")),

@@ -292,3 +292,18 @@ pub(super) fn false_outages(run: &Run, service: &Service) -> Vec<String> {
     };
     service.outages.iter().filter(is_false).map(|outage| format!("a request succeeded in {outage:?}")).collect()
 }
+
+/// Checks that the record of outages, from which the timeline and the past are told, agrees with the present.
+pub(super) fn unrecorded_stops(service: &Service) -> Vec<String> {
+    let is_unrecorded = |fact: &&ServiceFact| {
+        let is_open = |it: &Outage| (it.operation, it.client, it.to) == (fact.operation, fact.client, None);
+        let is_recorded = service.outages.iter().any(is_open);
+        match fact.state {
+            _ if matches!(fact.operation, Operation::Requests | Operation::Membership) => false,
+            ServiceState::Stopped | ServiceState::Interrupted => !is_recorded,
+            ServiceState::Working => is_recorded,
+            _ => false,
+        }
+    };
+    service.facts.iter().filter(is_unrecorded).map(|fact| format!("the outages don't agree with {fact:?}")).collect()
+}

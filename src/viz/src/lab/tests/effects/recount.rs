@@ -181,7 +181,7 @@ impl Pair {
                     [ServiceState::Working, ServiceState::Stopped | ServiceState::Interrupted]
                 )
             }
-            Difference::Downtime { operation, client, baseline } => {
+            Difference::Downtime { operation, client, baseline, .. } => {
                 let service = self.runs[1].service(Time::ZERO);
                 let outages = service
                     .outages

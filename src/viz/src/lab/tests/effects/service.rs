@@ -529,7 +529,7 @@ fn a_stop_of_all_partitions_isnt_told_as_one_of_some() {
         [during, sentence_at(&state, 12_000)],
         [
             "Processing has stopped for 67% of the partitions: A is cut off from DB, and C is down. 8 orders have been processed; without your cut, it would be 11.",
-            "For 5.9 s, processing stopped for some partitions, and for 516 ms of that for all. It has resumed. 6 rows are duplicates; without the restart of C, it would be 0."
+            "For 5.9 s, processing stopped for some partitions, and for 518 ms of that for all. It has resumed. 6 rows are duplicates; without the restart of C, it would be 0."
         ]
     );
 }
@@ -600,5 +600,44 @@ fn a_client_that_is_cut_off_from_its_server_lacks_no_quorum() {
     assert!(
         sentence.starts_with("Requests from Ana have stopped, but not from Ben and Cleo: S is cut off from Ana."),
         "{sentence}"
+    );
+}
+
+#[test]
+fn a_stop_of_everything_counts_although_it_ended_with_the_repair() {
+    let state = lab_named("the-dead-consumer");
+    for (at, action) in [(3_200, Action::Pause as fn(_) -> _), (9_000, Action::Resume)] {
+        state.seek(ms(at));
+        state.apply_action(action(server(&state, "Broker").into()));
+    }
+    assert_eq!(
+        sentence_at(&state, 13_000),
+        "For 8.8 s, processing stopped for some partitions, and for 5.6 s of that for all. It has resumed. 1 row is a \
+         duplicate; without your repair, it would be 0."
+    );
+    assert_eq!(why(&state), ["You pause Broker", "The lesson crashes B"]);
+}
+
+#[test]
+fn why_lists_each_fault_that_has_kept_an_outage_going() {
+    let state = with_crashes("the-numbers", &[(1_000, "Book"), (1_500, "Book")]);
+    state.seek(ms(28_000));
+    assert_eq!(
+        why(&state),
+        ["You crash Book", "The lesson pauses A", "A lock is held until it is released, or its holder's session ends"]
+    );
+}
+
+#[test]
+fn requests_that_waited_for_a_repair_are_told() {
+    let state = lab_named("the-sale");
+    for (at, action) in [(300, Action::Pause as fn(_) -> _), (2_000, Action::Resume)] {
+        state.seek(ms(at));
+        state.apply_action(action(server(&state, "DB").into()));
+    }
+    assert_eq!(
+        sentence_at(&state, 9_500),
+        "50 requests that were under way have succeeded, and no new one has come. 50 lamps have been sold; without your \
+         repair, it would be 0."
     );
 }
