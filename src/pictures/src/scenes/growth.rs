@@ -3,7 +3,6 @@
 use maud::html;
 use sim::{Span, Time};
 
-use super::scene_canvas::SceneCanvas;
 use crate::canvas::fingerprint::{fingerprint, hash_text};
 use crate::canvas::{OpenEnds, Rect, point};
 use crate::motion::{Cue, Movement, Period, Sprite};
@@ -24,29 +23,28 @@ pub(super) struct Growth {
     movement: Movement,
 }
 
-impl SceneCanvas<'_> {
-    /// Makes the rectangles and horizontal lines that end at the cursor grow along a time axis. Call it before them.
-    pub(super) fn grow_along(&mut self, x_at: &dyn Fn(Time) -> f32) {
-        let lead = match self.facts.slowdown {
+impl Growth {
+    /// Returns the growth from `now` on, and the collector of the marks that take part. `None` if nobody would see it.
+    pub(super) fn ahead(now: Time, slowdown: u32, x_at: &dyn Fn(Time) -> f32) -> Option<(Self, OpenEnds)> {
+        let lead = match slowdown {
             0 => Span(5 * LEAD.0),
-            slowdown => Span(LEAD.0 / u64::from(slowdown)),
+            _ => Span(LEAD.0 / u64::from(slowdown)),
         };
-        let (now, edge) = (self.view.at, x_at(self.view.at));
+        let edge = x_at(now);
         let length = x_at(now + lead) - edge;
-        if self.facts.is_animated && length >= VISIBLE_GROWTH {
-            let shift_at = |part: f32| point(x_at(now + Span((lead.0 as f32 * part) as u64)) - edge, 0.0);
-            self.growth =
-                Some(Growth { period: Period::between(now, now + lead), movement: Movement::along(&shift_at) });
-            self.open_ends = Some(OpenEnds { edge, length, markup: String::new() });
-        }
+        let shift_at = |part: f32| point(x_at(now + Span((lead.0 as f32 * part) as u64)) - edge, 0.0);
+        (length >= VISIBLE_GROWTH).then(|| {
+            let growth = Self { period: Period::between(now, now + lead), movement: Movement::along(&shift_at) };
+            (growth, OpenEnds { edge, length, markup: String::new() })
+        })
     }
 
-    /// Returns the sprite that continues all such marks. It slides out of a window that begins at their ends.
-    pub(super) fn take_growth(&mut self) -> Option<(Cue, Sprite)> {
-        let (Growth { period, movement }, ends) = self.growth.take().zip(self.open_ends.take())?;
-        let cue = Cue::new(fingerprint(&[hash_text(&ends.markup), period.end.0]), period);
-        let window = Rect::new(ends.edge - SEAM, 0.0, ends.length + SEAM + OVERSHOOT_MAX, self.height);
+    /// Returns the sprite that continues the marks. It slides out of a window that begins at their ends.
+    pub(super) fn into_sprite(self, ends: &OpenEnds, height: f32) -> Option<(Cue, Sprite)> {
+        let cue = Cue::new(fingerprint(&[hash_text(&ends.markup), self.period.end.0]), self.period);
+        let window = Rect::new(ends.edge - SEAM, 0.0, ends.length + SEAM + OVERSHOOT_MAX, height);
         let markup = html! { g.illustration { (RawHtml(&ends.markup)) } };
-        (!ends.markup.is_empty()).then_some((cue, Sprite { window: Some(window), ..Sprite::free(markup, movement) }))
+        let sprite = Sprite { window: Some(window), ..Sprite::free(markup, self.movement) };
+        (!ends.markup.is_empty()).then_some((cue, sprite))
     }
 }

@@ -35,7 +35,7 @@ pub(super) struct SceneCanvas<'a> {
     pub(super) badges: Vec<Html>,
     /// The marks that are left out of an animated picture.
     pub(super) sprites: Vec<(Cue, Sprite)>,
-    pub(super) growth: Option<Growth>,
+    growth: Option<Growth>,
     /// Whether something moves between events that can't be a sprite. That makes a playing lab several times as costly.
     pub(super) needs_every_frame: bool,
     names: Vec<String>,
@@ -121,11 +121,19 @@ impl<'a> SceneCanvas<'a> {
         }
     }
 
+    /// Makes the rectangles and horizontal lines that end at the cursor grow along a time axis. Call it before them.
+    pub(super) fn grow_along(&mut self, x_at: &dyn Fn(Time) -> f32) {
+        if self.facts.is_animated {
+            (self.growth, self.open_ends) = Growth::ahead(self.view.at, self.facts.slowdown, x_at).unzip();
+        }
+    }
+
     pub(super) fn into_illustration(mut self) -> Illustration {
         for badge in core::mem::take(&mut self.badges) {
             self.canvas.add_markup(badge);
         }
-        let growth = self.take_growth();
+        let open = self.growth.take().zip(self.open_ends.take());
+        let growth = open.and_then(|(growth, ends)| growth.into_sprite(&ends, self.height));
         let (memory, has_time_axis) = (self.facts.anchor_memory("scene"), self.canvas.has_time_axis);
         let markup = html! { g.illustration { (self.finish(&mut memory.borrow_mut())) } }.into_string();
         Illustration {

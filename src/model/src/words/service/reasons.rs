@@ -107,7 +107,10 @@ impl ServiceWording {
     pub(super) fn reason(&self, obstacle: &Obstacle, also_absent: &[Absence]) -> Sentence {
         match obstacle {
             _ if also_absent.is_empty() => self.obstacle(obstacle),
-            Obstacle::Dependency(first) => self.absences(&[&[*first], also_absent].concat()),
+            Obstacle::Dependency(first) => {
+                let all: Vec<Absence> = [first].into_iter().chain(also_absent).copied().collect();
+                self.absences(&all)
+            }
             _ => joined([self.obstacle(obstacle)].into_iter().chain(self.absence_clauses(also_absent)), CLAUSES),
         }
     }
