@@ -84,7 +84,13 @@ impl ServiceReport {
     }
 
     /// Lists the faults behind the trouble, and the event that ended it. A service that simply works needs no answer.
+    /// A sentence that ends with a lost write is explained by the promise that this has broken.
     pub(crate) fn explanation(&self, run: &Run, wording: &ServiceWording) -> Option<Explanation> {
+        if self.service.confirmed_losses().next().is_some()
+            && let Some(violation) = run.brief_view().invariants.into_iter().find_map(|it| it.violation)
+        {
+            return Some(Explanation::of_event(violation.event));
+        }
         let failure = self.news.fact.seen.latest_failure.filter(|_| self.news.fact.is_troubled());
         let reasons = self.news.reasons(self.now);
         let of_obstacle = reasons.first().and_then(|first| {

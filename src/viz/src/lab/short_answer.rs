@@ -1,8 +1,10 @@
 //! The short answer to "Why?".
 
 use model::view::{CauseStep, EventView};
+use model::words::say;
 use sim::EventId;
 
+use super::counterfactual::Blame;
 use super::service::ShortAnswer;
 use super::state::LabState;
 
@@ -10,7 +12,9 @@ impl LabState {
     /// Explains the sentence about the service if its button names this event. Otherwise explains the event by its causes,
     /// back to the reader's change if it wouldn't have happened without that.
     pub(crate) fn short_answer(&self, id: EventId) -> ShortAnswer {
-        let explanation = self.compute_effect().and_then(|effect| effect.explanation).filter(|it| it.event == id);
+        let effect = self.compute_effect();
+        let fails_anyway = effect.as_ref().is_some_and(|effect| effect.fails_anyway);
+        let explanation = effect.and_then(|effect| effect.explanation).filter(|it| it.event == id);
         if let Some(answer) = explanation.and_then(|it| it.answer) {
             return answer;
         }
@@ -25,6 +29,15 @@ impl LabState {
             events.insert(events.partition_point(|event| event.id < action.id), action.clone());
         }
         let measurements = measured.into_iter().map(|step| step.event.text).collect();
-        ShortAnswer { events, measurements, conclusion: blame.map(|blame| blame.sentence).or(excuse) }
+        let latest_change_at = self.latest_change().map(|change| change.at);
+        let conclusion = blame.map(|Blame { actions, sentence }| {
+            // The change may have caused this event, but it mustn't pass for the cause of the outage.
+            if fails_anyway && actions.first().map(|action| action.at) == latest_change_at {
+                say!(service_fails_anyway, "{sentence} But [requests] would be failing anyway.")
+            } else {
+                sentence
+            }
+        });
+        ShortAnswer { events, measurements, conclusion: conclusion.or(excuse) }
     }
 }

@@ -235,6 +235,17 @@ impl ServiceFact {
             ServiceState::Degraded { .. } | ServiceState::Interrupted | ServiceState::Stopped => true,
         }
     }
+
+    /// Whether its obstacle was found by following one request, so that the other absences may not matter at all.
+    pub fn has_single_cause(&self) -> bool {
+        let is_seen = matches!(self.state, ServiceState::Unknown | ServiceState::Degraded { of: Whole::Requests, .. });
+        is_seen && self.seen.period.is_none()
+    }
+
+    /// Whether it works in a way that matters more than any past outage.
+    pub const fn has_catch(&self) -> bool {
+        matches!(self.support, Some(Support::Rivals { .. } | Support::Livelock))
+    }
 }
 
 impl ServiceState {

@@ -163,8 +163,10 @@ impl ServiceNews {
 
     /// Returns the reason for the trouble, or else all that the latest outage had, in order.
     pub fn reasons(&self, now: Time) -> Vec<Reason> {
-        let present = |obstacle| Reason { obstacle, also_absent: self.fact.also_absent.clone(), at: now };
+        let other_causes = if self.fact.has_single_cause() { &[] } else { &self.fact.also_absent[..] };
+        let present = |obstacle| Reason { obstacle, also_absent: other_causes.to_vec(), at: now };
         match (&self.past_partial_outage, self.past_outages.last()) {
+            _ if self.fact.has_catch() => Vec::new(),
             (Some(partial), _) => partial.reasons.clone(),
             (None, Some(outage)) => outage.reasons().collect(),
             (None, None) => self.fact.obstacle.clone().map(present).into_iter().collect(),

@@ -96,7 +96,7 @@ impl ServiceWording {
 
     fn main_news(&self, news: &ServiceNews, now: Time) -> Sentence {
         let fact = &news.fact;
-        let has_catch = matches!(fact.support, Some(Support::Rivals { .. } | Support::Livelock));
+        let has_catch = fact.has_catch();
         if let (Some(partial), false) = (&news.past_partial_outage, has_catch) {
             let length = brief(partial.length);
             let Topic { what, n } = topic_of(fact.operation);
@@ -127,6 +127,11 @@ impl ServiceWording {
         let state = self.state(fact, &topic, news);
         let state = match &fact.obstacle {
             Some(obstacle) if fact.operation == Operation::Membership => self.obstacle(obstacle),
+            Some(obstacle) if fact.has_single_cause() && !fact.also_absent.is_empty() => say!(
+                "{state}: {reason}. {others}",
+                reason = self.obstacle(obstacle),
+                others = say!(others_are_absent, "Besides, {absences}", absences = self.absences(&fact.also_absent)),
+            ),
             Some(obstacle) => say!("{state}: {reason}", reason = self.reason(obstacle, &fact.also_absent)),
             None if fact.also_absent.is_empty() => state,
             None if fact.seen.earlier_failures > 0 => {

@@ -52,6 +52,8 @@ pub(crate) struct Effect {
     pub(crate) explanation: Option<Explanation>,
     /// Whether that explains the remark, and not the sentence.
     pub(crate) explains_remark: bool,
+    /// Whether requests fail here, and none would succeed without the change either.
+    pub(crate) fails_anyway: bool,
 }
 
 #[derive(Default)]
@@ -188,6 +190,7 @@ impl LabState {
             remark: None,
             broken_invariants: Vec::new(),
             explains_remark: false,
+            fails_anyway: false,
         })
     }
 
@@ -199,6 +202,7 @@ impl LabState {
             .with_untracked(|attempt| attempt.progress.as_ref().is_some_and(GoalProgress::is_lost));
         let runs = difference::Runs::read(run, &effect.report, baseline, stake, change, jitter, is_lost);
         effect.broken_invariants = runs.broken_promises().map(|(invariant, _)| invariant).collect();
+        effect.fails_anyway = runs.fails_anyway();
         let Some(difference) = runs.main_difference() else { return };
         let service = self.service_wording(run);
         effect.remark =

@@ -641,3 +641,51 @@ fn requests_that_waited_for_a_repair_are_told() {
          repair, it would be 0."
     );
 }
+
+#[test]
+fn why_explains_the_write_that_is_lost_and_not_the_outage_before_it() {
+    let state = lab_named("the-empty-disk");
+    state.seek(ms(500));
+    state.apply_action(Action::Isolate(server(&state, "C").into()));
+    assert!(sentence_at(&state, 7_800).contains("until C was elected. No server has x = 7 any more"));
+    assert_eq!(why(&state)[1..3], ["A commits entry 2: 2 of 3 have stored it", "The lesson wipes B's disk"]);
+}
+
+#[test]
+fn an_outage_that_the_sentence_leaves_out_isnt_explained() {
+    let state = lab_named("lost-vote");
+    state.seek(ms(110));
+    state.apply_action(Action::Pause(server(&state, "C").into()));
+    assert!(sentence_at(&state, 1_950).starts_with("Writes go on, but A and B each act as the leader."));
+    assert!(effect(&state).unwrap().explanation.is_none());
+    let violation = state.snapshot.get().view.invariants.iter().find_map(|it| it.violation.clone()).unwrap();
+    let line = render_full_status_line(&state).into_string();
+    assert!(line.contains(&format!("data-event=\"{}\"", violation.event.0)), "{line}");
+}
+
+#[test]
+fn a_repair_doesnt_pass_for_the_cause_of_an_outage_that_goes_on() {
+    let state = lab_named("layers");
+    for (at, action) in [(4_000, Action::Pause as fn(_) -> _), (8_000, Action::Resume)] {
+        state.seek(ms(at));
+        state.apply_action(action(server(&state, "S").into()));
+    }
+    assert_eq!(sentence_at(&state, 9_000), "In the last 1 s, no request was answered in time.");
+    let conclusion = state.short_answer(state.event_to_explain(None).unwrap()).conclusion.unwrap();
+    assert_eq!(
+        state.tell(&conclusion),
+        "Without your repair, this wouldn’t have happened. But requests would be failing anyway."
+    );
+}
+
+#[test]
+fn a_machine_that_no_request_has_missed_isnt_given_as_a_cause() {
+    let state = lab_named("three-clocks");
+    state.seek(ms(10_000));
+    state.apply_action(Action::Isolate(server(&state, "DNS").into()));
+    assert_eq!(
+        sentence_at(&state, 12_000),
+        "The last 4 requests were refused: auth is down. Besides, DNS and config are down."
+    );
+    assert_eq!(why(&state), ["The lesson crashes auth", "Ben's request to place order 21 is refused"]);
+}
