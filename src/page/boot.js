@@ -81,7 +81,10 @@ const registerControls = async (glue, first) => {
   if (navigator.connection?.saveData) return;
   for (const plate of document.querySelectorAll('[data-lab]')) prefetch([...chunksOf(plate), ...laterChunksOf(plate)]);
 };
-/** Completes the labs that are mounted, and another one that is about to be. None waits for a later lab's protocol. */
+/**
+ * Completes the labs that are mounted, and another one that is about to be. None waits for a later lab's protocol.
+ * To fetch this code while the first lab opens would make that lab move later.
+ */
 const complete = (...coming) => load().then(async glue => {
   try {
     const plates = [...document.querySelectorAll('[data-mounted][data-lab]'), ...coming];
@@ -146,8 +149,6 @@ const mount = async (plate, lands = false) => {
     // The playground decides which lab it holds, and mounts that itself.
     if (opener) await (await Promise.all([loadChunks(['playground', ...chunksOf(plate)]), complete(plate)]))[0].open_playground(loadChunks);
     const glue = await loadChunks(chunksOf(plate));
-    // The line would be idle while the lab opens.
-    prefetch([...laterChunksOf(plate), 'controls']);
     await inPieces(() => !plate.matches('[data-mounted]') && glue.open_lab(plate));
     const plays = asked.has(plate) && forget(plate);
     if (!opener) {

@@ -37,7 +37,7 @@ for (const [nodes, zones] of [[3, 0], [9, 3]]) {
   await play.choose('nodes', `button[value="${nodes}"]`);
   if (zones > 0) await play.choose('nodes', `[data-zones="${zones}"]`);
   await play.page.keyboard.press('Escape');
-  const ms = await timed(button(play.root, 'What stops it?').first(), () => verdict(play.root.locator('.cuts'), /^Survives/));
+  const ms = await timed(button(play.root, 'What stops it?').first(), () => play.root.locator('.cuts .attack-verdict', { hasText: 'Survives' }).waitFor());
   tell(`What stops it?, for ${nodes} servers in ${zones || 'no'} zones, with the loading of its code`, ms, LAB_GOAL_MS);
   await play.context.close();
 }

@@ -9,7 +9,7 @@ import { dist, lessons, releaseOnly, serve } from '../lib/site.js';
 import { spots, stroke } from '../lib/strokes.js';
 
 const firstLesson = 'what-breaks/the-computer-you-didnt-know-existed/';
-/** The files that a lab doesn't need to move. */
+/** The files that come after the first lab is mounted. */
 const laterFiles = /\/part-(controls|later|common|drawings|\w+_queries)-/;
 
 const hasScenes = (lesson) => readFileSync(`${dist}/${lesson}index.html`, 'utf8').includes(' has-scene');

@@ -21,7 +21,7 @@ pub enum ChunkKind<'a> {
     Protocol,
     /// Draws a scene. A lab waits for it.
     Scene,
-    /// Holds the rest of a protocol, and is fetched while a lab of that protocol opens.
+    /// Holds the rest of a protocol, and is fetched once a lab of that protocol is mounted.
     Queries {
         /// The protocol's name.
         protocol: &'a str,

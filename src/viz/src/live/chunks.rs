@@ -20,7 +20,7 @@ use crate::lab::chunk;
 use crate::lab::sheet::{INSPECTOR_CHUNK, Sheet, Tab};
 use crate::lab::state::{ControlHooks, LabState};
 
-/// The chunk with keys, tools, narration, challenges and links. It is fetched while the first lab opens.
+/// The chunk with keys, tools, narration, challenges and links. It is fetched once the first lab is mounted.
 pub struct ControlsChunk {
     pub(crate) attach: fn(&LabHandle) -> Subscriptions,
     /// Runs the nth step of `attach` only to make the browser compile it. Returns whether there is another.

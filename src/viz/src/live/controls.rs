@@ -1,4 +1,4 @@
-//! The chunk `controls`: features that a lab can start without. It is fetched while the first lab opens.
+//! The chunk `controls`: features that a lab can start without. It is fetched once the first lab is mounted.
 
 use pictures::snapshot::Selection;
 use pictures::{key, stakes};
