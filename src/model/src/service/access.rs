@@ -109,7 +109,9 @@ fn answer_for(client: ProcessId, supply: &Supply, reach: &Reach, reached: Member
             return Err((obstacle.clone(), hope_of(supply)));
         }
         _ if reached.is_empty() => isolation_of(client, reach),
-        Ok(Some(support)) if let Some(leader) = support.leader() => Obstacle::LeaderOutOfReach { client, leader },
+        Ok(Some(support)) if let Some(leader) = support.leader() => {
+            Obstacle::LeaderOutOfReach { client, leader, linked: reach.linked_to(client) }
+        }
         Ok(None | Some(Support::AnyServer)) => separation_of(client, supply.serving, reach),
         _ => Obstacle::QuorumOutOfReach { client, servers: reach.servers() },
     };

@@ -13,7 +13,7 @@ impl LabState {
     /// back to the reader's change if it wouldn't have happened without that.
     pub(crate) fn short_answer(&self, id: EventId) -> ShortAnswer {
         let effect = self.compute_effect();
-        let fails_anyway = effect.as_ref().is_some_and(|effect| effect.fails_anyway);
+        let is_failing = effect.as_ref().is_some_and(|effect| effect.report.news.fact.is_troubled());
         let explanation = effect.and_then(|effect| effect.explanation).filter(|it| it.event == id);
         if let Some(answer) = explanation.and_then(|it| it.answer) {
             return answer;
@@ -24,20 +24,18 @@ impl LabState {
         let is_listed = |action: &EventView| events.iter().any(|event| event.id == action.id);
         let excuse = self.excuse(id, &events);
         let blame = self.blame(id).filter(|blame| !blame.actions.iter().any(is_listed));
-        // A stroke may cut many links, and the first stands for all.
-        if let Some(action) = blame.as_ref().and_then(|blame| blame.actions.first()) {
-            events.insert(events.partition_point(|event| event.id < action.id), action.clone());
-        }
-        let measurements = measured.into_iter().map(|step| step.event.text).collect();
-        let latest_change_at = self.latest_change().map(|change| change.at);
-        let conclusion = blame.map(|Blame { actions, sentence }| {
-            // The change may have caused this event, but it mustn't pass for the cause of the outage.
-            if fails_anyway && actions.first().map(|action| action.at) == latest_change_at {
-                say!(service_fails_anyway, "{sentence} But [requests] would be failing anyway.")
-            } else {
-                sentence
+        let conclusion = blame.map(|Blame { actions, sentence, fails_anyway }| {
+            // The change may have caused this one event, but it mustn't pass for the cause of the outage.
+            if is_failing && fails_anyway {
+                return say!(service_fails_anyway, "{sentence} But most [requests] would be failing anyway.");
             }
+            // A stroke may cut many links, and the first stands for all.
+            if let Some(action) = actions.into_iter().next() {
+                events.insert(events.partition_point(|event| event.id < action.id), action);
+            }
+            sentence
         });
+        let measurements = measured.into_iter().map(|step| step.event.text).collect();
         ShortAnswer { events, measurements, conclusion: conclusion.or(excuse) }
     }
 }

@@ -18,18 +18,11 @@ pub enum Obstacle {
         hitch: Option<Hitch>,
     },
     /// The leader has no quorum, but another server could have one.
-    LeaderWithoutQuorum {
-        leader: ProcessId,
-        headcount: Headcount,
-    },
+    LeaderWithoutQuorum { leader: ProcessId, headcount: Headcount },
     /// The leader needs a follower that is loading a snapshot.
-    CatchingUp {
-        server: ProcessId,
-    },
+    CatchingUp { server: ProcessId },
     /// Leaders are deposed again and again.
-    UnstableLeader {
-        voters: Members,
-    },
+    UnstableLeader { voters: Members },
     /// The primary needs a backup's answer.
     WaitsForBackup {
         primary: ProcessId,
@@ -49,23 +42,15 @@ pub enum Obstacle {
     LeaderOutOfReach {
         client: ProcessId,
         leader: ProcessId,
+        /// The servers that the client has links to, whether or not those work.
+        linked: Members,
     },
     /// None of the servers that a client reaches could serve it.
-    QuorumOutOfReach {
-        client: ProcessId,
-        servers: Members,
-    },
+    QuorumOutOfReach { client: ProcessId, servers: Members },
     /// A client reaches no running server.
-    ServersOutOfReach {
-        client: ProcessId,
-        servers: Members,
-    },
+    ServersOutOfReach { client: ProcessId, servers: Members },
     /// Clients are kept from the servers that work, in a way that no other obstacle describes.
-    ClientsCutOff {
-        clients: Vec<ProcessId>,
-        servers: Members,
-        leader: Option<ProcessId>,
-    },
+    ClientsCutOff { clients: Vec<ProcessId>, servers: Members, leader: Option<ProcessId> },
     /// A machine that the operation needs doesn't answer.
     Dependency(Absence),
     /// The holder of a lock can't finish its work.
@@ -75,26 +60,17 @@ pub enum Obstacle {
         absence: Option<Absence>,
     },
     /// None of those that take the lock is running.
-    NoCashier {
-        cashiers: Members,
-    },
+    NoCashier { cashiers: Members },
     /// Transactions hold their locks until they hear from a coordinator.
-    InDoubt {
-        transactions: u32,
-        coordinator: Absence,
-    },
+    InDoubt { transactions: u32, coordinator: Absence },
     /// The overloaded servers of one tier.
-    Overloaded {
-        servers: Members,
-    },
+    Overloaded { servers: Members },
     /// Consumers are dividing the partitions.
     Rebalancing,
     /// The same, again and again, because a batch takes too long to be committed.
     EndlessRebalancing,
     /// A service is moving to a spare machine.
-    SwitchingOver {
-        from: ProcessId,
-    },
+    SwitchingOver { from: ProcessId },
     /// Some nodes' lists of members are wrong.
     WrongLists {
         /// The crashed nodes that some still list as members.
@@ -293,7 +269,7 @@ impl Obstacle {
             Self::NoLease { primary, monitor } => {
                 (monitor.map_or(Members::EMPTY, MonitorTrouble::parties), Some(primary), None)
             }
-            Self::LeaderOutOfReach { client, leader } => (Members::EMPTY.with(leader), Some(client), None),
+            Self::LeaderOutOfReach { client, leader, .. } => (Members::EMPTY.with(leader), Some(client), None),
             Self::QuorumOutOfReach { client, servers } | Self::ServersOutOfReach { client, servers } => {
                 (servers, Some(client), None)
             }

@@ -50,7 +50,15 @@ impl ServiceWording {
                 )
             }
             Obstacle::NoLease { primary, monitor: None } => say!("{me} is waiting for its lease", me = name(primary)),
-            Obstacle::LeaderOutOfReach { client, leader } => say!(
+            Obstacle::LeaderOutOfReach { client, leader, linked } if !linked.contains(leader) => say!(
+                leader_is_not_asked,
+                "{me} talks only to {servers}, and not to {leader}, the {role}",
+                me = name(client),
+                servers = self.servers(linked),
+                leader = name(leader),
+                role = self.leader(),
+            ),
+            Obstacle::LeaderOutOfReach { client, leader, .. } => say!(
                 leader_is_out_of_reach,
                 "{me} can't reach {leader}, the {role}",
                 me = name(client),

@@ -21,6 +21,14 @@ pub struct Blame {
     pub actions: Vec<EventView>,
     /// A sentence that says so.
     pub sentence: Sentence,
+    /// Whether most requests would be failing by then without the change too.
+    pub fails_anyway: bool,
+}
+
+/// Whether most of a baseline's latest requests have failed, at some moment.
+pub(super) fn fails_anyway(baseline: &mut Run, at: Time) -> bool {
+    baseline.seek(at);
+    baseline.service(Time::ZERO).facts.first().is_some_and(|fact| fact.seen.unserved() > fact.seen.succeeded)
 }
 
 /// Whether an event happens in a change's baseline too, sooner or later. What came before the change is in both runs,

@@ -157,12 +157,6 @@ impl<'a> Runs<'a> {
             .or_else(|| self.leader())
     }
 
-    /// Whether requests fail in this run, and none succeeds in the baseline either.
-    pub(super) fn fails_anyway(&self) -> bool {
-        let usual = self.baseline_report.as_ref().map(|report| &report.news.fact);
-        self.report.news.fact.is_troubled() && usual.is_some_and(|it| it.is_troubled() && it.seen.succeeded == 0)
-    }
-
     /// A fault that hurts the service also keeps bad things from happening, and gets no credit for that. Nor does
     /// a change get any for what it has gained by breaking a rule.
     fn admits_good_news(&self) -> bool {

@@ -52,8 +52,6 @@ pub(crate) struct Effect {
     pub(crate) explanation: Option<Explanation>,
     /// Whether that explains the remark, and not the sentence.
     pub(crate) explains_remark: bool,
-    /// Whether requests fail here, and none would succeed without the change either.
-    pub(crate) fails_anyway: bool,
 }
 
 #[derive(Default)]
@@ -190,7 +188,6 @@ impl LabState {
             remark: None,
             broken_invariants: Vec::new(),
             explains_remark: false,
-            fails_anyway: false,
         })
     }
 
@@ -202,7 +199,6 @@ impl LabState {
             .with_untracked(|attempt| attempt.progress.as_ref().is_some_and(GoalProgress::is_lost));
         let runs = difference::Runs::read(run, &effect.report, baseline, stake, change, jitter, is_lost);
         effect.broken_invariants = runs.broken_promises().map(|(invariant, _)| invariant).collect();
-        effect.fails_anyway = runs.fails_anyway();
         let Some(difference) = runs.main_difference() else { return };
         let service = self.service_wording(run);
         effect.remark =
@@ -252,11 +248,11 @@ impl LabState {
             let mut actions = self.with_run(|run| change.events(run));
             actions.retain(|action| action.id < id);
             let has_preceded = change.is_of_settings() || !actions.is_empty();
-            let is_needed =
-                has_preceded && !blame::happens_anyway(&event, change, &mut counterfactual.baseline_of(change)?.run);
-            is_needed.then(|| Blame {
+            let mut baseline = has_preceded.then(|| counterfactual.baseline_of(change))??;
+            (!blame::happens_anyway(&event, change, &mut baseline.run)).then(|| Blame {
                 sentence: Wording::of(change, &actions, &self.with_run(|run| self.service_wording(run))).blame(),
                 actions,
+                fails_anyway: blame::fails_anyway(&mut baseline.run, event.at),
             })
         });
         counterfactual.blame.replace(Some((id, blame.clone())));

@@ -38,8 +38,8 @@ pub(super) fn view(system: &Commit, names: &Names, timeline: &Timeline<Commit>) 
 pub(super) fn summarize_logs(system: &Commit, names: &Names, world: &World<Commit>) -> Vec<SummaryItem> {
     let item = |transfer: &Transfer| {
         let TransferRow { coordinator, decision, .. } = row(system, world, transfer);
-        let record = decision.map_or("no record", |commits| if commits { "commit" } else { "abort" });
-        let title = say!("{coordinator}'s log:", coordinator = names.of(coordinator));
+        let record = decision.map_or("has no record", |commits| if commits { "says commit" } else { "says abort" });
+        let title = say!("{coordinator}'s log", coordinator = names.of(coordinator));
         let remark = say!("for {payment}", payment = describe_payment(transfer.payment));
         SummaryItem::new(title, record.to_sentence(), remark)
     };

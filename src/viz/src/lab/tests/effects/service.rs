@@ -674,7 +674,7 @@ fn a_repair_doesnt_pass_for_the_cause_of_an_outage_that_goes_on() {
     let conclusion = state.short_answer(state.event_to_explain(None).unwrap()).conclusion.unwrap();
     assert_eq!(
         state.tell(&conclusion),
-        "Without your repair, this wouldn’t have happened. But requests would be failing anyway."
+        "Without your repair, this wouldn’t have happened. But most requests would be failing anyway."
     );
 }
 
@@ -688,4 +688,19 @@ fn a_machine_that_no_request_has_missed_isnt_given_as_a_cause() {
         "The last 4 requests were refused: auth is down. Besides, DNS and config are down."
     );
     assert_eq!(why(&state), ["The lesson crashes auth", "Ben's request to place order 21 is refused"]);
+}
+
+#[test]
+fn a_crash_that_is_over_doesnt_pass_for_the_cause_of_the_lessons_outage() {
+    let state = with_crashes("slow", &[(5_000, "D"), (15_000, "D")]);
+    assert!(sentence_at(&state, 20_000).starts_with("17 of the last 20 requests were refused."));
+    let steps = why(&state);
+    assert!(!steps.contains(&"You crash D".to_owned()), "{steps:?}");
+    assert!(steps.last().unwrap().ends_with("But most requests would be failing anyway."), "{steps:?}");
+}
+
+#[test]
+fn a_client_that_never_talks_to_the_leader_isnt_said_to_be_cut_off() {
+    let sentence = sentence_at(&with_crashes("two-truths", &[(950, "C"), (1_000, "D")]), 11_000);
+    assert!(sentence.contains("c2 talks only to A, B and C, and not to E, the leader."), "{sentence}");
 }
