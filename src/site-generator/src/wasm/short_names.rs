@@ -36,10 +36,12 @@ struct Renamer {
 }
 
 impl Renamer {
-    /// Returns `$0`, `$1` and so on for names that contain a hash. Other names are unchanged.
+    /// Returns `$0`, `$1` and so on for names that contain a hash, and for wasm-bindgen's own. Others are unchanged.
     fn shorten(&mut self, name: &str) -> String {
-        let is_hash = |segment: &str| segment.len() == 16 && segment.bytes().all(|byte| byte.is_ascii_hexdigit());
-        if !name.split('_').any(is_hash) {
+        // A crate's hash has no leading zeros.
+        let is_hash = |part: &str| matches!(part.len(), 12..=16) && part.bytes().all(|byte| byte.is_ascii_hexdigit());
+        let is_internal = name.starts_with("__wbindgen_") || name.starts_with("__externref_");
+        if !is_internal && !name.split('_').any(is_hash) {
             return name.to_owned();
         }
         let unused_name = format!("${}", self.short_names.len());
@@ -115,5 +117,11 @@ mod tests {
             }
         }
         assert_eq!(names, ["$0", "load", "$1", "mount_lab"]);
+    }
+
+    #[test]
+    fn a_hash_that_has_lost_a_zero_and_an_internal_name_are_shortened_too() {
+        let script = "wasm.wasm_bindgen_9f0b3cfa7f6c0f6___invoke(wasm.__wbindgen_malloc(1), wasm.open_lab)";
+        assert_eq!(Renamer::default().rewrite_script(script), "wasm.$0(wasm.$1(1), wasm.open_lab)");
     }
 }

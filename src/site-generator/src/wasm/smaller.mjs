@@ -27,7 +27,13 @@ for (const file of files) {
   const module = binaryen.readBinary(readFileSync(file));
   module.setFeatures(BulkMemory | BulkMemoryOpt | Multivalue | MutableGlobals | NontrappingFPToInt | ReferenceTypes | SignExt);
   module.optimize();
-  module.optimize();   // saves another 0.2 %
+  // Rebuilding the control flow saves another 0.5 %, and doing so again 0.2 %.
+  for (let round = 0; round < 2; round += 1) {
+    module.runPasses(['flatten', 'rereloop']);
+    module.optimize();
+    module.runPasses(['gufa-optimizing']);
+    module.optimize();
+  }
   module.runPasses(['strip-debug', 'strip-producers', 'strip-target-features']);
   writeFileSync(file, module.emitBinary());
   module.dispose();
