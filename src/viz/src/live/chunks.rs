@@ -10,6 +10,7 @@ use pictures::stroke::Stroke;
 use reactive_graph::effect::ImmediateEffect;
 use reactive_graph::prelude::*;
 use wasm_bindgen::JsValue;
+use web_sys::HtmlElement;
 
 use crate::dom::events::Listener;
 use crate::dom::page::document;
@@ -19,6 +20,10 @@ use crate::figure::parts::Part;
 use crate::lab::chunk;
 use crate::lab::sheet::{INSPECTOR_CHUNK, Sheet, Tab};
 use crate::lab::state::{ControlHooks, LabState};
+use crate::live::animation::Pace;
+
+/// Keeps a playing lab's timeline true to a pace, until it is dropped.
+pub(super) type TimelineMover = Box<dyn FnMut(&LabState, Pace)>;
 
 /// The chunk with keys, tools, narration, challenges and links. It is fetched once the first lab is mounted.
 pub struct ControlsChunk {
@@ -28,6 +33,7 @@ pub struct ControlsChunk {
     pub(crate) run: fn(&LabHandle, ToolCommand),
     /// Takes whether the lab is visible. Returns whether it needs another frame.
     pub(crate) on_frame: fn(&LabHandle, bool) -> bool,
+    pub(super) start_timeline: fn(&HtmlElement) -> Option<TimelineMover>,
     pub(crate) hooks: ControlHooks,
     /// Ends a lasso. Returns whether it made a loop.
     pub(crate) close_lasso: fn(&LabState, &Stroke) -> bool,

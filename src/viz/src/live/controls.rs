@@ -18,7 +18,7 @@ use crate::lab::state::{ControlHooks, LabState};
 use crate::live::chunks::{self, ControlsChunk, DRAWING_PARTS, Subscriptions};
 use crate::live::input::{lasso, moves};
 use crate::live::parts::keep_parts_drawn;
-use crate::live::{buttons, input, menus, prose, tools};
+use crate::live::{buttons, input, menus, playhead, prose, tools};
 use crate::panels::{challenge, menu, share_link, sides, text_view, why};
 
 const PARTS: &[Part] = &[
@@ -38,6 +38,7 @@ static CHUNK: ControlsChunk = ControlsChunk {
     warm_up: precompile_step,
     run: tools::run_command,
     on_frame,
+    start_timeline: playhead::start_moving,
     hooks: ControlHooks::new(status::render_full_status_line, text_view::announce_new_events),
     close_lasso: lasso::pick_enclosed_processes,
     share_link: share_link::current_moment_url,

@@ -19,8 +19,7 @@ use crate::figure::handle::LabHandle;
 use crate::figure::transport;
 use crate::lab::state::LabState;
 use crate::live::animation::Pace;
-use crate::live::chunks::{self, Subscriptions};
-use crate::live::playhead::TimelineMotion;
+use crate::live::chunks::{self, Subscriptions, TimelineMover};
 use crate::live::scheduler;
 use crate::live::stage::{self, Step};
 
@@ -47,7 +46,7 @@ struct Playback {
     /// The pace that its animations have.
     pace: Pace,
     /// `None` while the timeline is still.
-    timeline: Option<TimelineMotion>,
+    timeline: Option<TimelineMover>,
     /// Exposes the exact time to the page, in `data-us`.
     clock: Option<Element>,
     /// The simulated time of the last step.
@@ -226,9 +225,10 @@ impl Playback {
         if core::mem::replace(&mut self.last_frame_time, now) != now || us_per_ms.is_none() {
             self.clock.iter().for_each(|clock| drop(clock.set_attribute("data-us", &now.0.to_string())));
         }
-        self.timeline = us_per_ms.and_then(|_| self.timeline.take().or_else(|| TimelineMotion::new(&handle.figure)));
-        if let Some(timeline) = &mut self.timeline {
-            timeline.update(state, self.pace);
+        let start = || (chunks::attached_controls(state)?.start_timeline)(&handle.figure);
+        self.timeline = us_per_ms.and_then(|_| self.timeline.take().or_else(start));
+        if let Some(move_timeline) = &mut self.timeline {
+            move_timeline(state, self.pace);
         }
         stage::follow_clock(state, self.pace, step)
     }

@@ -8,13 +8,20 @@ use sim::Time;
 use web_sys::{Element, HtmlElement};
 
 use super::animation::{Mover, Pace};
+use super::chunks::TimelineMover;
 use super::sprites::Sprites;
 use crate::dom::page::{find, find_all};
 use crate::figure::timeline::{DrawnTimeline, band_changes};
 use crate::lab::state::LabState;
 
+/// Returns what keeps a figure's timeline moving. Until this code has loaded, the playhead moves when it is drawn.
+pub(super) fn start_moving(figure: &HtmlElement) -> Option<TimelineMover> {
+    let mut motion = TimelineMotion::new(figure)?;
+    Some(Box::new(move |state, pace| motion.update(state, pace)))
+}
+
 /// The moving parts of a playing lab's timeline. They stop where they are drawn when this is dropped.
-pub(super) struct TimelineMotion {
+struct TimelineMotion {
     line: Element,
     /// The scale and the time of the playhead that `pieces` move on from.
     playhead: Option<(TimelineScale, Time)>,
@@ -23,14 +30,14 @@ pub(super) struct TimelineMotion {
 }
 
 impl TimelineMotion {
-    pub(super) fn new(figure: &HtmlElement) -> Option<Self> {
+    fn new(figure: &HtmlElement) -> Option<Self> {
         let line = find(figure, "[data-timeline=line]")?;
         let band = Sprites::new(&line, "sprites is-band")?;
         Some(Self { line, playhead: None, pieces: Vec::new(), band })
     }
 
     /// Carries on from what has last been drawn.
-    pub(super) fn update(&mut self, state: &LabState, pace: Pace) {
+    fn update(&mut self, state: &LabState, pace: Pace) {
         let drawn = state.extensions.get_or_default::<DrawnTimeline>();
         let playhead = (state.sizes.timeline_scale.get(), drawn.playhead_at.get());
         if self.playhead.replace(playhead) != Some(playhead) {
