@@ -170,7 +170,7 @@ fn render_effect(state: &LabState, effect: &EffectSummary, headline: Option<&Hea
         let (broken, badge_letters) = render_badge(state, effect, invariant);
         if letters + badge_letters <= LETTERS_MAX {
             (badge, letters) = (Some(broken), letters + badge_letters);
-            why_broken = Some(event).filter(|_| effect.why_sentence.or(effect.why_remark) != Some(event));
+            why_broken = (effect.why_sentence.or(effect.why_remark) != Some(event)).then_some(event);
         }
     }
 

@@ -156,9 +156,8 @@ describe('labs', () => {
     await two.press('play');
     await until('both to play', async () => [await us(one) > starts[0], await us(two) > starts[1]], (both) => both.every(Boolean));
     await page.evaluate(() => window.called.clear());
-    await frames(page, 30);
-    const calls = await page.evaluate(() => [...window.called.values()]);
-    assert.ok(calls.length >= 20, `it played through ${calls.length} of 30 frames`);
+    // A playing lab asks for a frame only when it has drawn something.
+    const calls = await until('20 frames', () => page.evaluate(() => [...window.called.values()]), (all) => all.length >= 20);
     assert.deepEqual(calls.filter((n) => n !== 1), [], 'one callback in each frame');
     await context.close();
   });
