@@ -4,10 +4,12 @@
 //! - `history` replays the run, to find when those answers changed.
 //! - `forecast` lets a copy of the run go on by itself, to tell an interruption from a stop.
 //! - `seen` counts the outcomes of requests, which is all there is if the protocol can't tell.
+//! - `culprits` picks the faults that an obstacle comes from.
 //! - `losses` finds the writes that are gone.
 //! - `disruption` estimates the downtime of a hunt's run.
 
 pub(crate) mod access;
+pub(crate) mod culprits;
 pub(crate) mod disruption;
 pub(crate) mod forecast;
 pub(crate) mod history;

@@ -24,7 +24,7 @@ mod reconnect;
 pub(crate) mod scenario;
 pub(crate) mod service;
 pub mod sheet;
-mod short_answer;
+pub(crate) mod short_answer;
 pub(crate) mod sides;
 pub mod state;
 pub(crate) mod story_figures;

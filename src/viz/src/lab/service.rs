@@ -19,37 +19,25 @@ pub(crate) struct ServiceReport {
     pub(crate) now: Time,
 }
 
-/// A few causes of what a sentence says, oldest first.
-#[derive(Clone, Debug, Default)]
-pub(crate) struct ShortAnswer {
-    pub(crate) events: Vec<EventView>,
-    /// The causes that aren't events. They follow the events.
-    pub(crate) measurements: Vec<Sentence>,
-    /// Says whether it would have happened without the reader's change.
-    pub(crate) conclusion: Option<Sentence>,
-}
-
 /// What *Why?* shows beside a sentence.
 #[derive(Clone, Debug)]
 pub(crate) struct Explanation {
     /// The event that the button names.
     pub(crate) event: EventId,
-    /// `None` if that event's own causes are the answer.
-    pub(crate) answer: Option<ShortAnswer>,
+    /// What led up to it, and the event itself. Empty if its own causes are the answer.
+    pub(crate) steps: Vec<EventView>,
+    /// What those have put in the service's way.
+    pub(crate) reasons: Vec<Reason>,
 }
 
 impl Explanation {
     pub(crate) const fn of_event(event: EventId) -> Self {
-        Self { event, answer: None }
+        Self { event, steps: Vec::new(), reasons: Vec::new() }
     }
 
-    /// Returns `None` if there are no events.
-    pub(crate) fn of_events(events: Vec<EventView>, rule: Option<Sentence>) -> Option<Self> {
-        let event = events.last()?.id;
-        Some(Self {
-            event,
-            answer: Some(ShortAnswer { events, measurements: rule.into_iter().collect(), conclusion: None }),
-        })
+    /// Returns `None` if there are no steps.
+    pub(crate) fn of_steps(steps: Vec<EventView>) -> Option<Self> {
+        Some(Self { event: steps.last()?.id, steps, reasons: Vec::new() })
     }
 }
 
@@ -97,7 +85,7 @@ impl ServiceReport {
     }
 
     /// Lists the faults behind the trouble, and the event that ended it. A service that simply works needs no answer.
-    pub(crate) fn explain_state(&self, run: &Run, wording: &ServiceWording) -> Option<Explanation> {
+    pub(crate) fn explain_state(&self, run: &Run) -> Option<Explanation> {
         let failure = self.news.fact.seen.latest_failure.filter(|_| self.news.fact.is_troubled());
         let reasons = self.news.reasons(self.now);
         let mut events = faults_behind_all(run, &reasons);
@@ -126,10 +114,11 @@ impl ServiceReport {
                 events.extend(meanwhile.rfind(|it| it.kind == EventKind::FaultRepair && it.id > last_fault));
             }
             events.extend(end);
-            Explanation::of_events(events, reasons.iter().find_map(|reason| wording.rule_behind(&reason.obstacle)))
+            Explanation::of_steps(events)
         });
         // What a forecast rests on may have nothing to do with an earlier failure.
-        of_obstacle.or_else(|| failure.filter(|_| !self.news.fact.is_forecast()).map(Explanation::of_event))
+        let of_failure = failure.filter(|_| !self.news.fact.is_forecast()).map(Explanation::of_event);
+        of_obstacle.map(|explanation| Explanation { reasons, ..explanation }).or(of_failure)
     }
 }
 

@@ -1,13 +1,23 @@
 //! The short answer to "Why?".
 
 use model::view::{CauseStep, EventView};
-use model::words::say;
+use model::words::{Sentence, say};
 use reactive_graph::prelude::*;
 use sim::EventId;
 
 use super::counterfactual::{Attribution, Blame, is_any_among};
-use super::service::ShortAnswer;
+use super::service::Explanation;
 use super::state::LabState;
+
+/// A few causes of what a sentence says, oldest first.
+#[derive(Clone, Debug)]
+pub(crate) struct ShortAnswer {
+    pub(crate) events: Vec<EventView>,
+    /// The causes that aren't events. They follow the events.
+    pub(crate) measurements: Vec<Sentence>,
+    /// Says whether it would have happened without the reader's change.
+    pub(crate) conclusion: Option<Sentence>,
+}
 
 impl LabState {
     /// Explains the sentence about the service if its button names this event. Otherwise explains the event by its causes,
@@ -16,13 +26,24 @@ impl LabState {
         let effect = self.compute_effect();
         let trouble = effect.as_ref().map(|effect| &effect.report.news).filter(|news| news.fact.is_troubled());
         let explanation = effect.as_ref().and_then(|effect| effect.explanation.as_ref()).filter(|it| it.event == id);
-        let mut answer =
-            explanation.and_then(|it| it.answer.clone()).unwrap_or_else(|| self.explain_event(id, trouble.is_some()));
+        let has_steps = explanation.filter(|it| !it.steps.is_empty());
+        let mut answer = has_steps.map_or_else(|| self.explain_event(id, trouble.is_some()), |it| self.list_steps(it));
         // That takes other runs, which are too slow to repeat in every frame.
-        if answer.conclusion.is_none() && explanation.is_some() && !self.playback.playing.get() {
-            answer.conclusion = trouble.and_then(|news| self.excuse_trouble(id, &answer.events, news));
+        if answer.conclusion.is_none()
+            && explanation.is_some()
+            && !self.playback.playing.get()
+            && let Some(excuse) = trouble.and_then(|news| self.excuse_trouble(id, &answer.events, news))
+        {
+            answer.events.retain(|event| has_steps.is_none() || !excuse.bystanders.contains(&event.id));
+            answer.conclusion = Some(excuse.sentence);
         }
         answer
+    }
+
+    fn list_steps(&self, explanation: &Explanation) -> ShortAnswer {
+        let wording = self.with_run(|run| self.service_wording(run));
+        let rule = explanation.reasons.iter().find_map(|reason| wording.rule_behind(&reason.obstacle));
+        ShortAnswer { events: explanation.steps.clone(), measurements: rule.into_iter().collect(), conclusion: None }
     }
 
     /// `is_failing` says whether the service is in trouble.

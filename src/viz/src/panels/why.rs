@@ -9,7 +9,7 @@ use sim::EventId;
 use crate::dom::sight;
 use crate::figure::handle::LabHandle;
 use crate::figure::narration::render_narration;
-use crate::lab::service::ShortAnswer;
+use crate::lab::short_answer::ShortAnswer;
 use crate::lab::state::LabState;
 
 fn render_cause_item(state: &LabState, e: &EventView) -> Html {
@@ -37,7 +37,7 @@ pub fn render_short_answer(state: &LabState, id: EventId) -> Html {
                 @for text in &measurements { li { span { (render_narration(state, text)) } } }
                 @if let Some(text) = &conclusion { li.is-conclusion { span { (render_narration(state, text)) } } }
             }
-            @if events.is_empty() && measurements.is_empty() { p { "That was not caused by anything else in this run." } }
+            @if events.is_empty() && measurements.is_empty() && conclusion.is_none() { p { "That was not caused by anything else in this run." } }
             p.why-do {
                 button.btn type="button" data-do="whole-story" data-event=(events.last().filter(|_| measurements.is_empty()).map_or(id, |event| event.id).0) { "The whole story" }
                 button.btn.is-quiet type="button" data-do="why-enough" { "Close" }

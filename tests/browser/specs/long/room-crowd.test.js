@@ -3,11 +3,15 @@
 
 import assert from 'node:assert/strict';
 import { execFileSync } from 'node:child_process';
+import { readFileSync } from 'node:fs';
 import { after, before, describe, test } from 'node:test';
 import { launch, phone, until, visit } from '../../lib/browser.js';
 import { mount } from '../../lib/plate.js';
 import { actOn, answer, button, counted, cutBetween, follow, line, linkOf, momentOf, present, project, says, serveRoom, showFaults, showsMoment, sleep, turnLine } from '../../lib/room.js';
 import { binary, pages } from '../../lib/site.js';
+
+const frameSource = readFileSync(new URL('../../../../src/viz/src/live/frame.rs', import.meta.url), 'utf8');
+const TIMER_STEP_MS = Number(frameSource.match(/const TIMER_STEP_MS: i32 = (\d+);/)[1]);
 
 describe('a room of 25', () => {
   let server, browser, presenter, desk, projector, poll;
@@ -145,15 +149,15 @@ describe('a room of 25', () => {
     const lab = 'two-leaders';
     const [stray, cutter, crasher, offline, reloads, sleeper, healer] = people;
     // Real phones have a processor each. Here they share one machine, so all but the one that cuts draw a frame a second.
-    await everyone((page) => page.evaluate(() => {
+    await everyone((page) => page.evaluate((stepMs) => {
       const later = setTimeout.bind(window);
       window.requestAnimationFrame = (draw) => later(() => draw(performance.now()), 1_000);
       // Between frames, a playing lab steps on a timer, and leaves what moves to the compositor.
-      window.setTimeout = (step, ms, ...rest) => later(step, ms === 16 ? 1_000 : ms, ...rest);
+      window.setTimeout = (step, ms, ...rest) => later(step, ms === stepMs ? 1_000 : ms, ...rest);
       const still = new CSSStyleSheet();
       still.replaceSync('.sprites, .playhead { display: none; }');
       document.adoptedStyleSheets.push(still);
-    }), people.filter((person) => person !== cutter));
+    }, TIMER_STEP_MS), people.filter((person) => person !== cutter));
     await button(desk, 'To everyone').click();
     await button(stray.page, 'Join in').click();
     await everyone((page) => says(turnLine(page), 'You have the scissors.'));

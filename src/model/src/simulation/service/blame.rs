@@ -7,6 +7,7 @@ use crate::headline::Narrate;
 use crate::op::{OpRecord, Outcome};
 use crate::protocol_view::{AggregatedTraffic as _, Reach, ReportsService as _};
 use crate::scenario::SETUP_ENDS_AT;
+use crate::service::culprits::{self, Damage, Fault};
 use crate::service::seen::Sighting;
 use crate::simulation::Simulation;
 use crate::view::ServerRequests;
@@ -39,21 +40,24 @@ impl<P: Narrate> Simulation<P> {
                 reach,
             )
         };
-        // One absent member of a group matters only because too few are left.
-        let obstacle_of = |request: &OpRecord, absence: Absence| match bottleneck(request) {
-            Some(Obstacle::NoQuorum(group)) if group.members.contains(absence.process) => Obstacle::NoQuorum(group),
-            _ => Obstacle::Dependency(absence),
+        // Absent members of a group matter only because too few are left.
+        let obstacle_of = |request: &OpRecord, absences: &[Absence]| match bottleneck(request) {
+            Some(Obstacle::NoQuorum(group)) if absences.iter().any(|it| group.members.contains(it.process)) => {
+                Some(Obstacle::NoQuorum(group))
+            }
+            _ => Obstacle::of_absences(absences),
         };
         if let Some(failure) = sighting.latest_failure {
-            let absence = self.absence_behind_failure(failure, reach);
-            fact.obstacle = absence.map(|absence| obstacle_of(failure, absence)).or_else(|| bottleneck(failure));
+            let absences = self.absences_behind_failure(failure, reach);
+            fact.obstacle = obstacle_of(failure, &absences).or_else(|| bottleneck(failure));
             // Locks in doubt make requests wait. They may outlast a refusal, but didn't cause it.
-            let is_refused = matches!(failure.completion, Some((_, Outcome::Refused)));
-            fact.obstacle.take_if(|obstacle| is_refused && matches!(obstacle, Obstacle::InDoubt { .. }));
+            fact.obstacle.take_if(|obstacle| is_refused(failure) && matches!(obstacle, Obstacle::InDoubt { .. }));
             return;
         }
         let held_up = |request: &&OpRecord| {
-            Some((request.invoked_at, obstacle_of(request, self.absences_in_the_way(request, reach).pop()?)))
+            let mut absences = self.absences_in_the_way(request, reach);
+            absences.retain(|absence| absence.trouble != Trouble::Slow || !self.has_met_past_crash(request, reach));
+            Some((request.invoked_at, obstacle_of(request, &absences)?))
         };
         let found = sighting.slow.iter().take(SEARCHED_REQUESTS_MAX).find_map(held_up);
         let found = found
@@ -76,8 +80,8 @@ impl<P: Narrate> Simulation<P> {
         Some(self.faults_of(obstacle, self.timeline.now()).first()?.at)
     }
 
-    /// Names the other machines that are down, paused or cut off, so that one of several doesn't get all the
-    /// blame, and so that no request's fate hides a machine that is still absent. Those that were never up only set the scene.
+    /// Names the other machines that are down, paused, slow or cut off, so that one of several doesn't get all
+    /// the blame, and so that no request's fate hides a machine that is still absent. Those that were never up only set the scene.
     pub(super) fn add_other_absences(&self, fact: &mut ServiceFact, reach: &Reach) {
         let blamed = match &fact.obstacle {
             Some(blamed @ (Obstacle::Dependency(_) | Obstacle::Overloaded { .. })) => blamed.parties(),
@@ -90,24 +94,24 @@ impl<P: Narrate> Simulation<P> {
         let is_idle = |id: ProcessId| protocol.is_unused(id) || protocol.service().is_in_reserve(id, world);
         let has_work = |id: ProcessId| !reach.servers().contains(id) || !is_idle(id);
         // A machine can be cut off, and down too.
-        let is_cut =
-            matches!(fact.obstacle, Some(Obstacle::Dependency(Absence { trouble: Trouble::CutOffFrom(_), .. })));
-        let others = reach.servers().iter().filter(|id| (is_cut || !blamed.contains(id)) && has_work(*id));
+        let named = fact.obstacle.as_ref().map_or(&[][..], Obstacle::absences);
+        let is_new = |it: &Absence| if named.is_empty() { !blamed.contains(&it.process) } else { !named.contains(it) };
+        let others = reach.servers().iter().filter(|id| has_work(*id)).filter_map(|id| reach.trouble_of(id));
         let was_up = |absence: &Absence| {
             self.faults_of(&Obstacle::Dependency(*absence), now).last().is_some_and(|fault| fault.at > SETUP_ENDS_AT)
         };
         fact.has_single_cause = fact.is_forecast() || fact.seen.period.is_none();
-        fact.also_absent = others.filter_map(|id| reach.halt_of(id)).filter(was_up).collect();
+        fact.also_absent = others.filter(is_new).filter(was_up).collect();
         let period = fact.seen.period.or_else(|| fact.obstacle.is_none().then_some(CUT_MEMORY));
         let missed = self.missed_messages(period.filter(|_| !world.cuts().is_empty()), reach);
         let count_max = fact.also_absent.len() + OTHER_CUTS_MAX;
         for (absence @ Absence { process, trouble }, _) in missed {
             let Trouble::CutOffFrom(other) = trouble else { continue };
-            // Messages are lost in both directions of a link.
-            let is_named =
-                fact.also_absent.contains(&Absence { process: other, trouble: Trouble::CutOffFrom(process) });
+            let is_named = fact.also_absent.iter().any(|it| it.is_same_as(absence));
             let is_other = reach.servers().contains(process) && !blamed.contains(&process) && has_work(process);
-            if is_other && has_work(other) && !is_named && fact.also_absent.len() < count_max && was_up(&absence) {
+            // A cut takes nothing more from a machine that is named as down.
+            let is_in_use = has_work(other) && reach.is_running(process) && reach.is_running(other);
+            if is_other && is_in_use && !is_named && fact.also_absent.len() < count_max && was_up(&absence) {
                 fact.also_absent.push(absence);
             }
         }
@@ -116,20 +120,32 @@ impl<P: Narrate> Simulation<P> {
             && matches!(fact.obstacle, Some(Obstacle::Dependency(_)))
             && let Some(Obstacle::Overloaded { servers }) = self.harmful_bottleneck(&fact.seen, reach)
         {
-            fact.also_absent.extend(servers.iter().map(|process| Absence { process, trouble: Trouble::Overloaded }));
+            let not_slow = servers.iter().filter(|id| reach.trouble_of(*id).is_none());
+            fact.also_absent.extend(not_slow.map(|process| Absence { process, trouble: Trouble::Overloaded }));
         }
     }
 
-    /// Returns a fault that the protocol gives as a cause of the failure.
-    fn absence_behind_failure(&self, failure: &OpRecord, reach: &Reach) -> Option<Absence> {
+    /// Returns a fault that the protocol gives as a cause of the failure, and the slow machines that have used up the
+    /// time to get round it. Slowness explains only a timeout.
+    fn absences_behind_failure(&self, failure: &OpRecord, reach: &Reach) -> Vec<Absence> {
         let in_the_way = self.absences_in_the_way(failure, reach);
-        let causes = self.causes_of(failure.completion_event?);
-        // A crash that is over may have been enough, so a fault that lasts isn't to blame alone.
-        let meanwhile = self.timeline.trace().between(failure.invoked_at, failure.completion.as_ref()?.0);
+        let Some(cause) = self.cause_of_failure(failure, &in_the_way, reach) else { return Vec::new() };
+        let is_slow = |absence: &Absence| absence.trouble == Trouble::Slow;
+        let all = [cause].into_iter().chain(in_the_way.into_iter().filter(is_slow));
+        all.filter(|absence| !is_slow(absence) || !is_refused(failure)).collect()
+    }
+
+    /// Whether a machine has crashed during a request, and runs again. That may have been enough, so a fault that lasts
+    /// isn't to blame alone.
+    fn has_met_past_crash(&self, request: &OpRecord, reach: &Reach) -> bool {
+        let end = request.completion.as_ref().map_or(self.timeline.now(), |(at, _)| self.timeline.now().min(*at));
+        let meanwhile = self.timeline.trace().between(request.invoked_at, end);
         let mut crashed = meanwhile.filter(|event| matches!(event.kind, EventKind::Crashed { .. }));
-        if crashed.any(|crash| crash.process.is_some_and(|process| reach.is_running(process))) {
-            return None;
-        }
+        crashed.any(|crash| crash.process.is_some_and(|process| reach.is_running(process)))
+    }
+
+    fn cause_of_failure(&self, failure: &OpRecord, in_the_way: &[Absence], reach: &Reach) -> Option<Absence> {
+        let causes = self.causes_of(failure.completion_event.filter(|_| !self.has_met_past_crash(failure, reach))?);
         causes.into_iter().find_map(|cause| match &cause.kind {
             EventKind::Crashed { .. } | EventKind::Paused { .. } | EventKind::Slowed { .. } => {
                 reach.trouble_of(cause.process?)
@@ -209,31 +225,35 @@ impl<P: Narrate> Simulation<P> {
         protocol.service().bottleneck(reach.clients().next()?, None, world, reach).filter(does_harm)
     }
 
-    /// Returns the faults that were in force at a moment, and concern an obstacle. They are in order.
+    /// Returns the faults that were in force at a moment, and are to blame for an obstacle. They are in order.
     pub(in crate::simulation) fn faults_of(&self, obstacle: &Obstacle, at: Time) -> Vec<&Event<P>> {
-        let (past, parties) = (self.branch_past(), obstacle.parties());
+        let past = self.branch_past();
         let after = EventId(u32::try_from(past.trace.count_until(at)).unwrap_or(u32::MAX));
-        let groups: Vec<Vec<ProcessId>> = obstacle.parts().iter().map(Obstacle::parties).collect();
-        let mut faults: Vec<&Event<P>> = Vec::new();
-        let mut healed: Vec<(ProcessId, ProcessId)> = Vec::new();
+        let (mut in_force, mut healed) = (Vec::new(), Vec::new());
         for action in past.actions_before(after) {
-            let is_between_parties = |link: &(ProcessId, ProcessId)| {
-                groups.iter().any(|group| group.contains(&link.0) && group.contains(&link.1)) && !healed.contains(link)
+            let is_this = |fault: Option<&Event<P>>| fault.is_some_and(|fault| fault.id == action.id);
+            let damage = match (&action.kind, action.process) {
+                (EventKind::Healed { links, .. }, _) => {
+                    healed.extend_from_slice(links);
+                    continue;
+                }
+                (EventKind::Cut { links, .. }, _) => {
+                    Damage::Cut(links.iter().copied().filter(|link| !healed.contains(link)).collect())
+                }
+                (_, Some(id)) if is_this(past.active_crash_or_pause(id, after)) => Damage::Halt(id),
+                (_, Some(id)) if is_this(past.active_slowdown(id, after)) => Damage::Slowdown(id),
+                _ => continue,
             };
-            let is_in_force = |id| {
-                let fault = past.active_crash_or_pause(id, after).or_else(|| past.active_slowdown(id, after));
-                parties.contains(&id) && fault.is_some_and(|fault| fault.id == action.id)
-            };
-            match &action.kind {
-                EventKind::Healed { links, .. } => healed.extend(links),
-                EventKind::Cut { links, .. } if links.iter().any(is_between_parties) => faults.push(action),
-                _ if action.process.is_some_and(is_in_force) => faults.push(action),
-                _ => {}
-            }
+            in_force.push(Fault { event: action.id, damage });
         }
-        faults.reverse();
-        faults
+        let culprits = culprits::find(obstacle, &in_force);
+        let blamed = in_force.iter().rev().filter(|fault| culprits.contains(&fault.event));
+        blamed.filter_map(|fault| past.trace.get(fault.event)).collect()
     }
+}
+
+const fn is_refused(request: &OpRecord) -> bool {
+    matches!(request.completion, Some((_, Outcome::Refused)))
 }
 
 /// Returns the absence that has stopped or held up this message, if it still lasts.

@@ -222,6 +222,13 @@ impl Support {
 }
 
 impl Absence {
+    /// A cut link is the same from both its ends.
+    pub(crate) fn is_same_as(self, other: Self) -> bool {
+        self == other
+            || (self.trouble == Trouble::CutOffFrom(other.process)
+                && other.trouble == Trouble::CutOffFrom(self.process))
+    }
+
     fn parties(self) -> impl Iterator<Item = ProcessId> {
         let other = if let Trouble::CutOffFrom(other) = self.trouble { Some(other) } else { None };
         [self.process].into_iter().chain(other)
@@ -253,9 +260,33 @@ impl Obstacle {
         Some(if is_shared { (*first).clone() } else { Self::ClientsCutOff { clients, servers, leader, of_each } })
     }
 
+    /// Blames all of some machines, each once.
+    pub(crate) fn of_absences(all: &[Absence]) -> Option<Self> {
+        let mut absences: Vec<Absence> = Vec::new();
+        for absence in all {
+            if !absences.iter().any(|known| known.is_same_as(*absence)) {
+                absences.push(*absence);
+            }
+        }
+        match absences[..] {
+            [] => None,
+            [only] => Some(Self::Dependency(only)),
+            _ => Some(Self::Dependencies { absences }),
+        }
+    }
+
     /// Returns the machine that doesn't answer, if that is all there is to it.
     pub(crate) const fn absence(&self) -> Option<Absence> {
         if let Self::Dependency(absence) = self { Some(*absence) } else { None }
+    }
+
+    /// Returns the machines that don't answer, if that is all there is to it.
+    pub(crate) fn absences(&self) -> &[Absence] {
+        match self {
+            Self::Dependency(absence) => core::slice::from_ref(absence),
+            Self::Dependencies { absences } => absences,
+            _ => &[],
+        }
     }
 
     /// Whether it only keeps clients from servers that may well work.
@@ -275,11 +306,26 @@ impl Obstacle {
         matches!(self, Self::NoLeader { former: None, hitch: None } | Self::Rebalancing | Self::EndlessRebalancing)
     }
 
-    /// Returns the obstacles that it sums up, or else itself.
-    pub(crate) fn parts(&self) -> &[Self] {
+    /// Whether it is more than a matter of who runs, and who reaches whom.
+    pub(crate) const fn can_come_from_slowness(&self) -> bool {
         match self {
-            Self::ClientsCutOff { of_each, .. } if !of_each.is_empty() => of_each,
-            _ => core::slice::from_ref(self),
+            Self::NoQuorum(_) | Self::LeaderWithoutQuorum { .. } | Self::WrongLists { clusters: 2.., .. } => false,
+            _ => !self.is_about_clients(),
+        }
+    }
+
+    /// Returns the client, if all that matters is which servers it reaches.
+    pub(crate) const fn stranded_client(&self) -> Option<ProcessId> {
+        if let Self::ServersOutOfReach { client, .. } = self { Some(*client) } else { None }
+    }
+
+    /// Returns the obstacles that it sums up, or else itself.
+    pub(crate) fn parts(&self) -> Vec<Self> {
+        match self {
+            Self::ClientsCutOff { of_each, .. } if !of_each.is_empty() => of_each.clone(),
+            Self::LeaderOutOfReach { of_own_leader: Some(obstacle), .. } => obstacle.parts(),
+            Self::Dependencies { absences } => absences.iter().copied().map(Self::Dependency).collect(),
+            _ => vec![self.clone()],
         }
     }
 

@@ -78,6 +78,7 @@ impl ServiceWording {
             Obstacle::ServersOutOfReach { client, .. } => {
                 say!(servers_are_out_of_reach, "{me} can't reach any running server", me = name(client))
             }
+            Obstacle::ClientsCutOff { ref of_each, .. } if let Some(halts) = as_halts(of_each) => self.obstacle(&halts),
             Obstacle::ClientsCutOff { ref clients, leader, .. } => {
                 let target = leader.map(|id| say!("{leader}, the {role}", leader = name(id), role = self.leader()));
                 let target = target.unwrap_or_else(|| say!("a server that could serve them"));
@@ -344,6 +345,12 @@ impl ServiceWording {
     }
 }
 
+/// Returns one obstacle for those of several clients, if each has only lost its server to a crash or a pause.
+fn as_halts(of_each: &[Obstacle]) -> Option<Obstacle> {
+    let halt = |obstacle: &Obstacle| obstacle.absence().filter(|it| !matches!(it.trouble, Trouble::CutOffFrom(_)));
+    Obstacle::of_absences(&of_each.iter().map(halt).collect::<Option<Vec<_>>>()?)
+}
+
 fn spelled(number: u8) -> Sentence {
     if usize::from(number) > SPELLED_MAX { count(number) } else { verbatim(&spell_number(number.into(), SPELLED_MAX)) }
 }
@@ -373,16 +380,13 @@ fn part_of(headcount: Headcount, number: u8) -> Sentence {
 
 fn too_few(headcount: Headcount) -> Sentence {
     let Headcount { running, reached, needed: n, .. } = headcount;
-    let have = if running >= n
-        && reached == 1
-        && matches!(headcount.population, Population::Servers | Population::Voters)
-    {
-        say!("no two {noun} can reach each other", noun = noun(headcount.population))
-    } else if running >= n {
-        say!(too_few_are_connected, "no server has more than {part} on its side", part = part_of(headcount, reached))
-    } else {
+    let have = if running < n {
         let is = if headcount.paused > 0 { say!("running") } else { say!("up") };
         say!(too_few_are_up, "{part} {verb|is|are} {is}", part = part_of(headcount, running), verb = running.max(1))
+    } else if reached == 1 && matches!(headcount.population, Population::Servers | Population::Voters) {
+        say!("no two {noun} can reach each other", noun = noun(headcount.population))
+    } else {
+        say!(too_few_are_connected, "no server has more than {part} on its side", part = part_of(headcount, reached))
     };
     if n == 1 { have } else { say!(more_are_needed, "{have}, and {needed} are needed", needed = spelled(n)) }
 }

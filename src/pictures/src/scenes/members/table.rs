@@ -172,6 +172,9 @@ fn step_names_and_remark(
             _ => return (vec!["network cut".to_owned()], None),
         },
         Change::Learners => return (vec!["learners change".to_owned(), "learners".to_owned()], None),
+        Change::Heal if !step.cut_off.intersection(step.voters).is_empty() => {
+            return (vec!["one cut healed".to_owned(), "cut healed".to_owned()], None);
+        }
         Change::Heal => return (vec!["cut healed".to_owned()], None),
         Change::HealLinks => return (vec!["link healed".to_owned()], None),
         Change::AddVoter(id) | Change::AddLearner(id) => ("add ", id, ""),

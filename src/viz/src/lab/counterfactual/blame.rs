@@ -3,7 +3,7 @@
 use core::cell::RefCell;
 use std::rc::Rc;
 
-use model::view::service::ServiceNews;
+use model::view::service::{Obstacle, ServiceNews};
 use model::view::{EventKind, EventView};
 use model::words::Sentence;
 use registry::Run;
@@ -54,18 +54,26 @@ pub struct Blame {
     pub fails_anyway: bool,
 }
 
+/// Changes without which the service would be in trouble too.
+#[derive(Clone, Debug)]
+pub(in crate::lab) struct TroubleExcuse {
+    pub(in crate::lab) sentence: Sentence,
+    /// Their actions, if the other causes explain the very same reason.
+    pub(in crate::lab) bystanders: Vec<EventId>,
+}
+
 /// The last answer to each question that takes other runs.
 #[derive(Default)]
 pub(super) struct KnownAnswers {
     attribution: RefCell<Option<(EventId, Attribution)>>,
-    trouble_excuse: RefCell<Option<TroubleExcuse>>,
+    trouble_excuse: RefCell<Option<KnownExcuse>>,
 }
 
 /// An answer of [`LabState::excuse_trouble`], with its question.
-struct TroubleExcuse {
+struct KnownExcuse {
     event: EventId,
     at: Time,
-    sentence: Option<Sentence>,
+    excuse: Option<TroubleExcuse>,
 }
 
 impl KnownAnswers {
@@ -141,12 +149,12 @@ impl LabState {
         id: EventId,
         causes: &[EventView],
         news: &ServiceNews,
-    ) -> Option<Sentence> {
+    ) -> Option<TroubleExcuse> {
         let (counterfactual, now) = (self.counterfactual(), self.now());
         if let Some(known) =
             counterfactual.answers.trouble_excuse.borrow().as_ref().filter(|it| (it.event, it.at) == (id, now))
         {
-            return known.sentence.clone();
+            return known.excuse.clone();
         }
         let mut changes = self.changes_until(now);
         changes.retain(|change| !change.is_of_settings() && self.can_afford_baseline());
@@ -156,19 +164,26 @@ impl LabState {
             let actions = self.with_run(|run| change.events(run));
             let mut baseline = is_any_among(&actions, causes).then(|| counterfactual.baseline_of(change))??;
             baseline.run.seek(now);
-            let trouble = SharedTrouble::of(news, &ServiceReport::of(&baseline.run, change.at)?.news)?;
+            let usual = ServiceReport::of(&baseline.run, change.at)?.news;
+            let trouble = SharedTrouble::of(news, &usual)?;
             let wording = match later_count {
                 0 => Wording::of(change, &actions, &service),
                 _ if later_count + 1 == changes.len() => Wording::of_all_changes(&service),
                 _ => Wording::of_latest_changes(later_count + 1, &service),
             };
-            Some(wording.excuse_trouble(&trouble))
+            let reason = |news: &ServiceNews| Some(service.obstacle(news.fact.obstacle.as_ref()?));
+            // The script may do later what the reader has done, and then the reader's fault is the one that counts.
+            let is_listed = |fault: &EventView| fault.at < change.at || causes.iter().any(|it| it.at == fault.at);
+            let is_explained = |obstacle: &Obstacle| baseline.run.faults_behind(obstacle, now).iter().all(is_listed);
+            let mut bystanders = Vec::new();
+            if news.fact.is_forecast() && reason(news) == reason(&usual) && usual.fact.obstacle.iter().all(is_explained)
+            {
+                let actions = self.with_run(|run| run.reader_actions(change.at, now));
+                bystanders.extend(actions.iter().map(|action| action.id));
+            }
+            Some(TroubleExcuse { sentence: wording.excuse_trouble(&trouble), bystanders })
         });
-        counterfactual.answers.trouble_excuse.replace(Some(TroubleExcuse {
-            event: id,
-            at: now,
-            sentence: excuse.clone(),
-        }));
+        counterfactual.answers.trouble_excuse.replace(Some(KnownExcuse { event: id, at: now, excuse: excuse.clone() }));
         excuse
     }
 }

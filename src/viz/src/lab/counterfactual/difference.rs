@@ -4,7 +4,7 @@
 
 use labs::Stake;
 use model::View;
-use model::view::service::{Loss, Operation, ServiceState};
+use model::view::service::{Loss, Operation, ServiceFact, ServiceState};
 use model::view::{ClientLane, Role, RunOverview, Status};
 use model::words::Vocabulary;
 use registry::Run;
@@ -260,16 +260,20 @@ impl<'a> Runs<'a> {
         let (news, baseline) = (&self.report.news, self.baseline_report.as_ref()?);
         let (state, usual) = (news.fact.state, baseline.news.fact.state);
         let operation = baseline.news.fact.operation;
-        let is_out = matches!(state, ServiceState::Stopped | ServiceState::Interrupted) && news.affected.is_empty();
-        if is_out && self.change.is_repair() && usual == ServiceState::Working {
+        let Period { from, now, jitter } = self.period;
+        // The other run may be about to stop too.
+        let has_been_out = |fact: &ServiceFact| {
+            matches!(fact.state, ServiceState::Stopped | ServiceState::Interrupted)
+                && fact.since.is_none_or(|since| since + jitter < now)
+        };
+        let is_out_for_all = has_been_out(&news.fact) && news.affected.is_empty();
+        if is_out_for_all && self.change.is_repair() && usual == ServiceState::Working {
             return Some(Difference::Undisturbed(news.fact.operation));
         }
         if state != ServiceState::Working || news.past_partial_outage.is_some() {
             return None;
         }
-        let Period { from, now, jitter } = self.period;
-        let is_settled = baseline.news.fact.since.is_none_or(|since| since + jitter < now);
-        if matches!(usual, ServiceState::Stopped | ServiceState::Interrupted) && is_settled {
+        if has_been_out(&baseline.news.fact) {
             let clients = baseline.news.affected.clone();
             return self.admits_good_news().then_some(Difference::Spared { operation, clients });
         }

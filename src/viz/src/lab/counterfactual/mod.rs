@@ -185,7 +185,7 @@ impl LabState {
         let (report, wording) = (ServiceReport::of(run, since)?, self.service_wording(run));
         let (sentence, explanation, losses) = match report.explain_losses(run) {
             Some(of_losses) => (report.sentence(&wording), Some(of_losses), None),
-            None => (report.state(&wording), report.explain_state(run, &wording), report.losses(&wording)),
+            None => (report.state(&wording), report.explain_state(run), report.losses(&wording)),
         };
         Some(Effect {
             sentence,
@@ -218,7 +218,7 @@ impl LabState {
         effect.difference = Some(difference);
     }
 
-    fn service_wording(&self, run: &Run) -> ServiceWording {
+    pub(super) fn service_wording(&self, run: &Run) -> ServiceWording {
         wording_for(run, &self.snapshot.get_untracked().view, &self.lesson_text.stake)
     }
 
@@ -244,7 +244,7 @@ fn explain(difference: &Difference, run: &Run, change: &Change) -> Option<Explan
     });
     match stopped.filter(|_| !request.has_other_result()) {
         Some(events) => {
-            Explanation::of_events(events.into_iter().chain(request.event.and_then(|id| run.event(id))).collect(), None)
+            Explanation::of_steps(events.into_iter().chain(request.event.and_then(|id| run.event(id))).collect())
         }
         None => request.event.filter(|_| !request.is_only_delay()).map(Explanation::of_event),
     }

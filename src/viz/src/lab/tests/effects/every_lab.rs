@@ -14,12 +14,12 @@ use registry::Scenario;
 use sim::rng::{DrawPurpose, KeyedRng, scale};
 use sim::{Action, ClockChange, Initiator, MessageSelector, ProcessId, Span, Time};
 
+use super::causes::wrong_causes;
 use super::probe::{Probe, false_outages, unrecorded_stops};
 use super::recount::Pair;
 use super::{effect, opened};
 use crate::lab::fixture::{course_labs, playground_labs};
 use crate::lab::offers::Offer;
-use crate::lab::service::{Explanation, ShortAnswer};
 use crate::lab::state::LabState;
 use crate::lab::tests::begun;
 
@@ -216,6 +216,7 @@ impl Visit {
         mistakes
             .extend(service.facts.iter().filter(|it| !pair.has_seen(it)).map(|it| format!("it hasn't seen {it:?}")));
         mistakes.extend(unrecorded_stops(service));
+        mistakes.extend(wrong_causes(&self.state, &effect, since));
         let stake = &self.state.lesson_text.stake;
         mistakes.extend(
             effect.difference.iter().filter(|it| !pair.confirms(it, stake)).map(|it| format!("{it:?} is false")),
@@ -232,8 +233,8 @@ impl Visit {
         self.check_names(&sentence);
         let explained = effect.explanation.as_ref().map(|explanation| explanation.event);
         match effect.explanation {
-            Some(Explanation { answer: Some(answer), .. }) => self.check_faults(&answer, &sentence),
-            Some(Explanation { event, .. }) => self.check_why(event, since, &pair),
+            Some(explanation) if explanation.steps.is_empty() => self.check_why(explanation.event, since, &pair),
+            Some(explanation) => self.check_faults(&explanation.steps, &sentence),
             None => {}
         }
         if let Some(event) = self.state.event_to_explain(None).filter(|event| Some(*event) != explained) {
@@ -242,10 +243,10 @@ impl Visit {
     }
 
     /// An answer about the service begins with a fault, and is in order.
-    fn check_faults(&mut self, answer: &ShortAnswer, sentence: &str) {
-        let steps: Vec<String> = answer.events.iter().map(|event| self.state.tell(&event.text)).collect();
+    fn check_faults(&mut self, events: &[EventView], sentence: &str) {
+        let steps: Vec<String> = events.iter().map(|event| self.state.tell(&event.text)).collect();
         println!("    {}", steps.join(" / "));
-        if answer.events[0].kind != EventKind::Fault || !answer.events.is_sorted_by_key(|event| event.id) {
+        if events[0].kind != EventKind::Fault || !events.is_sorted_by_key(|event| event.id) {
             self.report(&format!("Why? says {steps:?}"), sentence);
         }
     }

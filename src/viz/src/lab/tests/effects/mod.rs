@@ -1,10 +1,13 @@
 //! What a lab says about the reader's own changes.
 
 mod cases;
+mod causes;
 mod every_lab;
 mod probe;
+mod reader;
 mod recount;
 mod service;
+mod why;
 
 use labs::Lab;
 

@@ -8,6 +8,7 @@ use reactive_graph::prelude::*;
 use sim::{Action, ProcessId, Span};
 
 use super::cases::{followers, sentence_at, server};
+use super::reader::{act, crash, cut, cut_from_client, playground, slow, why, with_crashes, with_isolations};
 use super::{effect, lab_named, lab_numbered, opened};
 use crate::figure::status::render_full_status_line;
 use crate::lab::comparison_targets::ComparisonTarget;
@@ -16,26 +17,8 @@ use crate::lab::service::ServiceReport;
 use crate::lab::state::LabState;
 use crate::lab::tests::{begun, leader};
 
-/// Opens a system of the playground, and plays it for two seconds.
-fn playground(id: &str) -> LabState {
-    let state = begun(playground_labs().find(|lab| lab.id == id).unwrap());
-    state.seek(ms(2_000));
-    state
-}
-
 fn own_lab(toml: &str) -> Lab {
     course::lab_file::parse("own.toml", toml).unwrap().0
-}
-
-fn crash(state: &LabState, names: &[&str]) {
-    names.iter().for_each(|name| state.crash_or_restart(server(state, name)));
-}
-
-/// Returns the steps of the answer to the *Why?* that stands beside the effect.
-fn why(state: &LabState) -> Vec<String> {
-    let answer = state.short_answer(effect(state).unwrap().explanation.unwrap().event);
-    let steps = answer.events.iter().map(|event| &event.text).chain(&answer.measurements).chain(&answer.conclusion);
-    steps.map(|text| state.tell(text)).collect()
 }
 
 fn summaries(state: &LabState) -> [String; 2] {
@@ -319,16 +302,6 @@ fn a_protocol_that_cant_tell_still_has_its_own_reasons() {
     assert!(facts.iter().any(is_locked_out), "{facts:#?}");
 }
 
-/// Opens a lab of the course, and crashes or restarts machines at these times.
-fn with_crashes(id: &str, crashes: &[(u64, &str)]) -> LabState {
-    let state = lab_named(id);
-    for (at, name) in crashes {
-        state.seek(ms(*at));
-        crash(&state, &[name]);
-    }
-    state
-}
-
 #[test]
 fn requests_that_pile_up_count_against_the_service() {
     let state = playground("load");
@@ -338,17 +311,6 @@ fn requests_that_pile_up_count_against_the_service() {
         sentence_at(&state, 6_000),
         "In the last 1 s, only 67 of 106 requests were answered in time, and more are piling up: A is down. Since the crash of A, 67 requests have succeeded; otherwise 99 would have."
     );
-}
-
-#[test]
-fn one_of_several_machines_doesnt_get_all_the_blame() {
-    let state = with_crashes("three-clocks", &[(20_000, "D")]);
-    assert_eq!(
-        sentence_at(&state, 25_000),
-        "Requests have stopped: D is down. Meanwhile, DNS and config are down. Even without the crash of D, requests would have been refused."
-    );
-    assert_eq!(why(&state).last().unwrap(), "Even without the crash of D, requests would have been refused.");
-    assert!(state.snapshot.get().overview.stalls.iter().flatten().any(|stall| stall.from == ms(20_000)));
 }
 
 #[test]
@@ -382,13 +344,6 @@ fn a_request_that_needs_no_agreement_doesnt_wait_for_the_home() {
 fn writes_that_had_never_begun_havent_stopped() {
     let sentence = sentence_at(&with_crashes("lost-vote", &[(110, "A")]), 200);
     assert!(sentence.starts_with("Writes have been possible since"), "{sentence}");
-}
-
-#[test]
-fn a_repair_isnt_blamed_for_a_refusal_that_it_only_hastened() {
-    let state = with_crashes("in-doubt", &[(3_000, "C")]);
-    state.seek(ms(9_500));
-    assert!(!why(&state).concat().contains("wouldn’t have happened"), "{:?}", why(&state));
 }
 
 #[test]
@@ -587,20 +542,6 @@ fn a_cut_is_named_beside_an_overload() {
 }
 
 #[test]
-fn why_says_so_if_a_request_would_have_failed_without_the_fault_that_it_met() {
-    let state = with_crashes("the-crash", &[(920, "Queue")]);
-    state.seek(ms(7_800));
-    assert_eq!(
-        why(&state),
-        [
-            "You crash Queue",
-            "Ana's request to place order 1 has an unknown outcome",
-            "Without the crash of Queue, this would have happened too, sooner or later."
-        ]
-    );
-}
-
-#[test]
 fn a_client_that_is_cut_off_from_its_server_lacks_no_quorum() {
     let state = lab_numbered("1-5");
     state.seek(ms(1_000));
@@ -629,16 +570,6 @@ fn a_stop_of_everything_counts_although_it_ended_with_the_repair() {
 }
 
 #[test]
-fn why_lists_each_fault_that_has_kept_an_outage_going() {
-    let state = with_crashes("the-numbers", &[(1_000, "Book"), (1_500, "Book")]);
-    state.seek(ms(28_000));
-    assert_eq!(
-        why(&state),
-        ["You crash Book", "The lesson pauses A", "A lock is held until it is released, or its holder's session ends"]
-    );
-}
-
-#[test]
 fn requests_that_waited_for_a_repair_are_told() {
     let state = lab_named("the-sale");
     for (at, action) in [(300, Action::Pause as fn(_) -> _), (2_000, Action::Resume)] {
@@ -650,15 +581,6 @@ fn requests_that_waited_for_a_repair_are_told() {
         "50 requests that were under way have succeeded, and no new one has come. 50 lamps have been sold; without your \
          repair, it would be 0."
     );
-}
-
-#[test]
-fn why_explains_the_write_that_is_lost_and_not_the_outage_before_it() {
-    let state = lab_named("the-empty-disk");
-    state.seek(ms(500));
-    state.apply_action(Action::Isolate(server(&state, "C").into()));
-    assert!(sentence_at(&state, 7_800).contains("until C was elected. No server has x = 7 any more"));
-    assert_eq!(why(&state)[1..3], ["A commits entry 2: 2 of 3 have stored it", "The lesson wipes B's disk"]);
 }
 
 #[test]
@@ -728,21 +650,6 @@ fn requests_that_fail_anyway_arent_put_down_to_a_fault_alone() {
         format!("In the last 2 s, no request was answered in time: S is down. {ANYWAY}")
     );
     assert_eq!(why(&state), ["You crash S", ANYWAY]);
-}
-
-#[test]
-fn why_says_that_it_would_have_stopped_without_any_of_the_faults_that_it_lists() {
-    let state = with_crashes("all-alike", &[(1_000, "A"), (1_100, "B")]);
-    state.seek(ms(15_000));
-    assert_eq!(
-        why(&state),
-        [
-            "You crash A",
-            "You crash B",
-            "Only a leader takes writes, and in election after election nobody gets a majority of the votes",
-            "By now, writes would have stopped even without your changes."
-        ]
-    );
 }
 
 #[test]
@@ -852,18 +759,6 @@ fn one_clients_failure_doesnt_stand_for_those_of_several() {
 }
 
 #[test]
-fn a_client_that_the_next_leader_wont_serve_is_named_and_explained() {
-    let state = with_crashes("two-at-once", &[(900, "D")]);
-    let sentence = sentence_at(&state, 1_500);
-    assert!(
-        sentence.ends_with("If nothing else happens, they will resume, but not for the second client."),
-        "{sentence}"
-    );
-    state.seek(ms(4_000));
-    assert!(why(&state).contains(&"You crash D".to_owned()), "{:?}", why(&state));
-}
-
-#[test]
 fn a_fault_that_holds_everyone_up_isnt_excused_by_one_long_wait() {
     let state = lab_named("the-sale");
     state.seek(ms(1_000));
@@ -925,14 +820,6 @@ fn writes_that_nobody_has_tried_are_only_possible() {
 }
 
 #[test]
-fn a_crash_isnt_blamed_for_what_an_earlier_cut_has_stopped() {
-    let state = with_isolations("the-split", &[(1_000, "Stock")]);
-    let sentence = sentence_at(&state, 2_600);
-    assert!(sentence.contains("timed out: Stock is cut off from Shop. Meanwhile, Stock is down."), "{sentence}");
-    assert!(why(&state)[0].starts_with("You cut"), "{:?}", why(&state));
-}
-
-#[test]
 fn a_fault_is_given_only_the_failures_that_came_after_it() {
     let state = lab_named("the-split");
     state.seek(ms(1_000));
@@ -947,15 +834,6 @@ fn a_fault_is_given_only_the_failures_that_came_after_it() {
         let sentence = sentence_at(&state, at);
         assert!(sentence.starts_with(start), "{sentence}");
     }
-}
-
-fn with_isolations(id: &str, isolations: &[(u64, &str)]) -> LabState {
-    let state = lab_named(id);
-    for (at, name) in isolations {
-        state.seek(ms(*at));
-        state.apply_action(Action::Isolate(server(&state, name).into()));
-    }
-    state
 }
 
 #[test]
@@ -987,16 +865,6 @@ fn machines_that_may_not_matter_arent_given_as_causes_of_a_stop() {
         "{sentence}"
     );
     assert_eq!(why(&state), ["You crash D", "Ben gives up on the page request: no answer came"]);
-}
-
-#[test]
-fn a_healed_cut_doesnt_explain_a_client_that_has_no_link_to_the_leader() {
-    let state = with_isolations("two-truths", &[(689, "E")]);
-    state.seek(ms(885));
-    state.apply_action(Action::HealAll);
-    let sentence = sentence_at(&state, 6_168);
-    assert!(sentence.contains("c2 talks only to A, B and C"), "{sentence}");
-    assert!(effect(&state).unwrap().explanation.is_none(), "{:?}", why(&state));
 }
 
 #[test]
@@ -1052,13 +920,6 @@ fn requests_that_an_outage_has_left_hanging_dont_pass_for_a_new_one() {
 }
 
 #[test]
-fn a_cut_isnt_blamed_for_accusations_among_other_nodes() {
-    let state = with_isolations("the-accuser", &[(8_943, "n40")]);
-    assert!(sentence_at(&state, 12_838).starts_with("n20 and n30 are running, but n25 lists them as dead."));
-    assert!(effect(&state).unwrap().explanation.is_none(), "{:?}", why(&state));
-}
-
-#[test]
 fn each_cashier_that_is_kept_from_its_work_is_named() {
     let state = with_isolations("the-numbers", &[(1_479, "B")]);
     let sentence = sentence_at(&state, 3_800);
@@ -1075,37 +936,10 @@ fn partitions_that_only_repeat_a_batch_dont_pass_for_healthy() {
     assert!(sentence.contains("The others only repeat their batches."), "{sentence}");
 }
 
-fn act(state: &LabState, at: u64, action: Action<Op>) {
-    state.seek(ms(at));
-    state.apply_action(action);
-}
-
-fn cut_from_client(state: &LabState, node: &str, nth: usize) -> Action<Op> {
-    let client = state.snapshot.get().view.clients[nth].id;
-    Action::Cut { from: server(state, node).into(), to: client.into(), both_ways: true }
-}
-
-#[test]
-fn an_outage_that_is_over_in_the_baseline_excuses_nothing() {
-    let state = with_isolations("the-split", &[(260, "Points")]);
-    act(&state, 1_748, Action::Pause(server(&state, "Points").into()));
-    state.seek(ms(2_179));
-    assert!(why(&state).iter().all(|step| !step.contains("without your changes")), "{:?}", why(&state));
-}
-
 #[test]
 fn a_partition_that_had_stopped_before_the_broker_names_its_consumer() {
     let sentence = sentence_at(&with_crashes("the-slow-batch", &[(1_880, "B"), (5_142, "Broker")]), 6_480);
     assert!(sentence.contains("50% of the partitions") && sentence.contains("B and Broker"), "{sentence}");
-}
-
-#[test]
-fn clients_that_are_cut_off_arent_explained_by_machines_that_they_dont_ask() {
-    let state = lab_named("three-clocks");
-    act(&state, 13_649, cut_from_client(&state, "S", 0));
-    act(&state, 19_740, cut_from_client(&state, "S", 1));
-    assert!(sentence_at(&state, 25_920).contains("Ana and Ben can't reach"));
-    assert!(why(&state).iter().all(|step| !step.contains("config")), "{:?}", why(&state));
 }
 
 #[test]
@@ -1125,10 +959,6 @@ fn a_primary_that_gives_up_on_its_backups_says_how_long_it_waits() {
     assert_eq!(state.tell(&rule), "Waits up to 50 ms for one backup");
 }
 
-fn cut(state: &LabState, [from, to]: [&str; 2]) -> Action<Op> {
-    Action::Cut { from: server(state, from).into(), to: server(state, to).into(), both_ways: true }
-}
-
 #[test]
 fn each_consumer_that_could_take_over_is_named() {
     let state = with_crashes("the-slow-batch", &[(1_201, "A")]);
@@ -1136,15 +966,6 @@ fn each_consumer_that_could_take_over_is_named() {
     let sentence = sentence_at(&state, 14_000);
     assert!(sentence.starts_with("Processing has stopped: A is down, and B is cut off from DB."), "{sentence}");
     assert_eq!(why(&state).len(), 2, "{:?}", why(&state));
-}
-
-#[test]
-fn the_causes_of_an_old_failure_dont_explain_a_present_stop() {
-    let state = lab_named("two-truths");
-    act(&state, 624, cut_from_client(&state, "B", 1));
-    act(&state, 2_011, cut(&state, ["C", "E"]));
-    assert!(sentence_at(&state, 6_000).contains("c2 talks only to A, B and C"));
-    assert!(effect(&state).unwrap().explains_remark, "{:?}", why(&state));
 }
 
 #[test]
@@ -1185,13 +1006,6 @@ fn several_accusers_arent_said_to_list_all_of_the_accused() {
 }
 
 #[test]
-fn a_cut_is_excused_if_the_cluster_would_have_split_anyway() {
-    let state = with_isolations("two-halves", &[(24_810, "n9")]);
-    state.seek(ms(39_210));
-    assert_eq!(why(&state).last().unwrap(), "By now, failure detection would be in trouble even without your cut.");
-}
-
-#[test]
 fn a_request_that_a_crash_has_lost_isnt_called_under_way() {
     let sentence = sentence_at(&with_crashes("the-purses", &[(2_290, "A"), (3_890, "A")]), 7_600);
     assert!(sentence.starts_with("A request has had no answer yet."), "{sentence}");
@@ -1219,10 +1033,31 @@ fn a_repair_that_stops_the_writes_is_said_to() {
     assert!(sentence.ends_with("Without your repair, writes would be possible."), "{sentence}");
 }
 
+fn with_slowdown(number: &str, at: u64, name: &str) -> LabState {
+    let state = lab_numbered(number);
+    act(&state, at, slow(&state, name));
+    state
+}
+
 #[test]
-fn a_cut_between_the_servers_of_two_clients_explains_neither_of_them() {
-    let state = with_isolations("the-limit", &[(4_090, "A")]);
-    act(&state, 6_890, cut_from_client(&state, "C", 2));
-    state.seek(ms(8_710));
-    assert!(why(&state).iter().all(|step| !step.starts_with("The lesson cuts")), "{:?}", why(&state));
+fn a_slow_machine_shares_the_blame_for_a_timeout_but_not_for_a_refusal() {
+    let timeout = sentence_at(&with_slowdown("8-2", 2_400, "Shop"), 5_000);
+    assert!(timeout.contains("timed out: email is down, and Shop is slow."), "{timeout}");
+    let refusal = sentence_at(&with_slowdown("10-4", 1_700, "Flight"), 3_350);
+    assert!(refusal.contains("was refused. Meanwhile, Flight is slow."), "{refusal}");
+}
+
+#[test]
+fn a_slow_machine_isnt_blamed_for_a_request_that_a_crash_has_lost() {
+    let sentence = sentence_at(&with_slowdown("10-1", 2_184, "Queue"), 3_984);
+    assert!(sentence.contains("Meanwhile, Queue is slow."), "{sentence}");
+}
+
+#[test]
+fn clients_that_have_each_lost_their_server_are_told_which() {
+    let state = lab_numbered("3-2");
+    act(&state, 430, Action::Crash(server(&state, "C").into()));
+    act(&state, 580, Action::Pause(server(&state, "A").into()));
+    let sentence = sentence_at(&state, 750);
+    assert!(sentence.contains("but not from Script: A is paused, and C is down."), "{sentence}");
 }

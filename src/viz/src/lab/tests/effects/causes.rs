@@ -1,0 +1,128 @@
+//! Checks the causes that a lab gives for its trouble, by playing the run again with only some of its faults.
+
+use model::scenario::SETUP_ENDS_AT;
+use model::view::service::{Service, ServiceFact, ServiceState, Support};
+use model::view::{EventKind, EventView};
+use registry::Run;
+use sim::{Action, ProcessId, Span, Time};
+
+use crate::lab::counterfactual::{Difference, Effect};
+use crate::lab::state::LabState;
+
+/// Every combination of a run's faults may be played, so a run with more of them isn't checked.
+const FAULTS_MAX: usize = 6;
+/// Under random load, a smaller share of failures may be chance, in percent.
+const NOTICEABLE_HARM: u32 = 10;
+/// A fault may take this long to show, if no other has prepared the ground.
+const ONSET: Span = Span::from_secs(3);
+
+/// Some of a run's faults. Bit `n` stands for its `n`th.
+type FaultSet = u32;
+
+/// Plays a run that is in trouble with only some of its faults.
+struct Replays<'a> {
+    run: &'a Run,
+    effect: &'a Effect,
+    /// The time of the latest change.
+    since: Time,
+    /// The faults of one moment count as one.
+    fault_times: Vec<Time>,
+}
+
+/// Returns the share of an operation that isn't served, or soon won't be, in percent.
+fn harm_of(fact: &ServiceFact) -> u32 {
+    match (fact.state, fact.support) {
+        (_, Some(Support::LastBatches { .. })) => 100,
+        (ServiceState::Degraded { percent_working, .. }, _) => 100 - u32::from(percent_working),
+        _ => 100 * u32::from(fact.is_troubled()),
+    }
+}
+
+impl Replays<'_> {
+    fn all(&self) -> FaultSet {
+        (1 << self.fault_times.len()) - 1
+    }
+
+    fn set_of(&self, faults: &[EventView]) -> FaultSet {
+        let is_among = |at: &Time| faults.iter().any(|fault| fault.kind == EventKind::Fault && fault.at == *at);
+        (0..).zip(&self.fault_times).filter(|(_, at)| is_among(at)).map(|(nth, _)| 1 << nth).sum()
+    }
+
+    fn replay(&self, faults: FaultSet) -> Run {
+        let (mut scenario, now) = (self.run.scenario(), self.run.cursor_time());
+        let is_left_out = |at| self.fault_times.binary_search(&at).is_ok_and(|nth| faults & (1 << nth) == 0);
+        scenario.script.retain(|it| it.at <= now && !(it.action.is_fault() && is_left_out(it.at)));
+        let mut run = scenario.start_unchecked();
+        run.seek(now);
+        run
+    }
+
+    /// Returns the mean harm to those whom the sentence is about.
+    fn harm_in(&self, service: &Service) -> u32 {
+        let news = &self.effect.report.news;
+        let is_meant =
+            |client: Option<ProcessId>| client.map_or(news.affected.is_empty(), |id| news.affected.contains(&id));
+        let facts = service.facts.iter().filter(|it| it.operation == news.fact.operation && is_meant(it.client));
+        facts.map(harm_of).sum::<u32>() / news.affected.len().max(1) as u32
+    }
+
+    /// Returns the harm now, and a little later.
+    fn harms_with(&self, faults: FaultSet) -> [u32; 2] {
+        let mut run = self.replay(faults);
+        let now = self.harm_in(&run.service(self.since));
+        run.seek(run.cursor_time() + ONSET);
+        [now, self.harm_in(&run.service(self.since))]
+    }
+
+    /// Whether some faults make things worse, alone or together with any others.
+    fn can_harm(&self, faults: FaultSet) -> bool {
+        (0..=self.all()).filter(|others| others & faults == 0).any(|others| {
+            let (with, without) = (self.harms_with(others | faults), self.harms_with(others));
+            with[0] > without[0] || with[1] > without[1]
+        })
+    }
+
+    /// Whether the sentence would give another reason without a fault, such as two servers that are up instead of one.
+    fn shapes_reason(&self, fault: FaultSet) -> bool {
+        let reason =
+            |run: &Run| Some(run.service_wording().obstacle(&run.service(self.since).news(self.since)?.fact.obstacle?));
+        self.effect.report.news.fact.is_forecast() && reason(self.run) != reason(&self.replay(self.all() & !fault))
+    }
+}
+
+/// Returns what is wrong with the causes in a sentence and in its *Why?*. `since` is the time of the latest change.
+pub(super) fn wrong_causes(state: &LabState, effect: &Effect, since: Time) -> Vec<String> {
+    let listed = effect.explanation.iter().filter(|it| !it.steps.is_empty());
+    let listed: Vec<EventView> = listed.flat_map(|it| state.short_answer(it.event).events).collect();
+    state.with_run(|run| check(run, effect, &listed, since))
+}
+
+fn check(run: &Run, effect: &Effect, listed: &[EventView], since: Time) -> Vec<String> {
+    let (now, fact) = (run.cursor_time(), &effect.report.news.fact);
+    // A timer that runs out early only casts the roles.
+    let script = run.scenario().script.into_iter().filter(|it| !matches!(it.action, Action::Expire { .. }));
+    let faults = script.filter(|it| it.action.is_fault() && SETUP_ENDS_AT < it.at && it.at <= now);
+    let mut fault_times: Vec<Time> = faults.map(|it| it.at).collect();
+    fault_times.sort();
+    fault_times.dedup();
+    let replays = Replays { run, effect, since, fault_times };
+    let harm = replays.harm_in(&effect.report.service);
+    if !fact.is_troubled() || harm < NOTICEABLE_HARM || replays.fault_times.len() > FAULTS_MAX {
+        return Vec::new();
+    }
+    let mut mistakes = Vec::new();
+    // An earlier fault may have become needless since, but it did break what is broken.
+    for event in listed.iter().filter(|it| it.at == since && fact.state == ServiceState::Stopped) {
+        let fault = replays.set_of(std::slice::from_ref(event));
+        if fault != 0 && !replays.shapes_reason(fault) && !replays.can_harm(fault) {
+            mistakes.push(format!("Why? lists a bystander, {}", event.text.default_wording()));
+        }
+    }
+    let blamed = fact.obstacle.as_ref().map_or(0, |obstacle| replays.set_of(&run.faults_behind(obstacle, now)));
+    let is_excused = matches!(effect.difference, Some(Difference::NoBetter(_)));
+    // If the story alone does as much harm, no fault can show that it does any.
+    if blamed != 0 && !is_excused && replays.harms_with(0)[0] < harm && !replays.can_harm(blamed) {
+        mistakes.push(format!("{:?} does no harm", fact.obstacle));
+    }
+    mistakes
+}
