@@ -10,7 +10,7 @@ use registry::Run;
 use sim::{Span, Time};
 
 use super::service::{ServiceReport, wording_for};
-use super::story_figures::{FigureKind, story_figures};
+use super::story_figures::story_figures;
 
 /// The most machines whose differing states are listed.
 const MACHINES_MAX: usize = 3;
@@ -40,8 +40,9 @@ fn figures(runs: [&Run; 2], stake: &Stake) -> Option<Measure> {
         own.iter().filter_map(|it| Some([it, other.iter().find(|other| other.name() == it.name())?])).collect();
     let side = |side: usize| {
         let all = comma_list(pairs.iter().map(|pair| pair[side].phrase(&stake.people.phrases)));
-        // An amount begins with its author's words, which get no capital from us.
-        if pairs[0][side].kind == FigureKind::Amount { say!("So far, {all}.") } else { say!("{all}.") }
+        // An author's words get no capital from us.
+        let is_worded = pairs[0][side].begins_with_words(&stake.people.phrases);
+        if is_worded { say!("So far, {all}.") } else { say!("{all}.") }
     };
     (!pairs.is_empty()).then(|| [0, 1].map(side))
 }

@@ -80,4 +80,9 @@ impl StoryFigure {
             None => say!("{words}: {value}", words = figure.plural()),
         }
     }
+
+    /// Whether its [phrase](Self::phrase) has the words before the number.
+    pub(crate) fn begins_with_words(&self, vocabulary: &Vocabulary) -> bool {
+        self.kind == FigureKind::Amount || self.figure.words_after(self.figure.value, vocabulary).is_none()
+    }
 }

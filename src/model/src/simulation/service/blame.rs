@@ -55,8 +55,7 @@ impl<P: Narrate> Simulation<P> {
             return;
         }
         let held_up = |request: &&OpRecord| {
-            let mut absences = self.absences_in_the_way(request, reach);
-            absences.retain(|absence| absence.trouble != Trouble::Slow || !self.has_met_past_crash(request, reach));
+            let absences = self.without_innocent_slowness(self.absences_in_the_way(request, reach), request);
             Some((request.invoked_at, obstacle_of(request, &absences)?))
         };
         let found = sighting.slow.iter().take(SEARCHED_REQUESTS_MAX).find_map(held_up);
@@ -70,8 +69,7 @@ impl<P: Narrate> Simulation<P> {
     /// Returns the time of the latest action, if that was a repair.
     pub(super) fn latest_repair_time(&self) -> Option<Time> {
         let action = self.branch_past().actions_before(self.next_event()).next()?;
-        matches!(action.kind, EventKind::Healed { .. } | EventKind::Restarted { .. } | EventKind::Resumed { .. })
-            .then_some(action.at)
+        is_repair(action).then_some(action.at)
     }
 
     /// Returns since when a machine that is to blame has been absent.
@@ -81,7 +79,8 @@ impl<P: Narrate> Simulation<P> {
     }
 
     /// Names the other machines that are down, paused, slow or cut off, so that one of several doesn't get all
-    /// the blame, and so that no request's fate hides a machine that is still absent. Those that were never up only set the scene.
+    /// the blame, and so that no request's fate hides a machine that is still absent. Those that were never up only set
+    /// the scene.
     pub(super) fn add_other_absences(&self, fact: &mut ServiceFact, reach: &Reach) {
         let blamed = match &fact.obstacle {
             Some(blamed @ (Obstacle::Dependency(_) | Obstacle::Overloaded { .. })) => blamed.parties(),
@@ -102,12 +101,12 @@ impl<P: Narrate> Simulation<P> {
         };
         fact.has_single_cause = fact.is_forecast() || fact.seen.period.is_none();
         fact.also_absent = others.filter(is_new).filter(was_up).collect();
-        let period = fact.seen.period.or_else(|| fact.obstacle.is_none().then_some(CUT_MEMORY));
-        let missed = self.missed_messages(period.filter(|_| !world.cuts().is_empty()), reach);
+        let period = (!world.cuts().is_empty()).then(|| fact.seen.period.unwrap_or(CUT_MEMORY));
+        let missed = self.missed_messages(period, reach);
         let count_max = fact.also_absent.len() + OTHER_CUTS_MAX;
         for (absence @ Absence { process, trouble }, _) in missed {
             let Trouble::CutOffFrom(other) = trouble else { continue };
-            let is_named = fact.also_absent.iter().any(|it| it.is_same_as(absence));
+            let is_named = named.iter().chain(&fact.also_absent).any(|it| it.is_same_as(absence));
             let is_other = reach.servers().contains(process) && !blamed.contains(&process) && has_work(process);
             // A cut takes nothing more from a machine that is named as down.
             let is_in_use = has_work(other) && reach.is_running(process) && reach.is_running(other);
@@ -126,26 +125,32 @@ impl<P: Narrate> Simulation<P> {
     }
 
     /// Returns a fault that the protocol gives as a cause of the failure, and the slow machines that have used up the
-    /// time to get round it. Slowness explains only a timeout.
+    /// request's time.
     fn absences_behind_failure(&self, failure: &OpRecord, reach: &Reach) -> Vec<Absence> {
         let in_the_way = self.absences_in_the_way(failure, reach);
-        let Some(cause) = self.cause_of_failure(failure, &in_the_way, reach) else { return Vec::new() };
-        let is_slow = |absence: &Absence| absence.trouble == Trouble::Slow;
-        let all = [cause].into_iter().chain(in_the_way.into_iter().filter(is_slow));
-        all.filter(|absence| !is_slow(absence) || !is_refused(failure)).collect()
+        let cause = self.cause_of_failure(failure, &in_the_way, reach);
+        let slow = in_the_way.into_iter().filter(|absence| absence.trouble == Trouble::Slow);
+        self.without_innocent_slowness(cause.into_iter().chain(slow).collect(), failure)
     }
 
-    /// Whether a machine has crashed during a request, and runs again. That may have been enough, so a fault that lasts
-    /// isn't to blame alone.
-    fn has_met_past_crash(&self, request: &OpRecord, reach: &Reach) -> bool {
-        let end = request.completion.as_ref().map_or(self.timeline.now(), |(at, _)| self.timeline.now().min(*at));
-        let meanwhile = self.timeline.trace().between(request.invoked_at, end);
-        let mut crashed = meanwhile.filter(|event| matches!(event.kind, EventKind::Crashed { .. }));
-        crashed.any(|crash| crash.process.is_some_and(|process| reach.is_running(process)))
+    /// Slowness explains no refusal. Nor does it explain a request that has met a repair, because a crash before that
+    /// may have lost it.
+    fn without_innocent_slowness(&self, mut absences: Vec<Absence>, request: &OpRecord) -> Vec<Absence> {
+        let past = self.branch_past();
+        let has_met_repair =
+            past.actions_before(self.next_event()).any(|it| is_repair(it) && it.at >= request.invoked_at);
+        absences.retain(|absence| absence.trouble != Trouble::Slow || !(has_met_repair || is_refused(request)));
+        absences
     }
 
     fn cause_of_failure(&self, failure: &OpRecord, in_the_way: &[Absence], reach: &Reach) -> Option<Absence> {
-        let causes = self.causes_of(failure.completion_event.filter(|_| !self.has_met_past_crash(failure, reach))?);
+        let causes = self.causes_of(failure.completion_event?);
+        // A crash that is over may have been enough, so a fault that lasts isn't to blame alone.
+        let meanwhile = self.timeline.trace().between(failure.invoked_at, failure.completion.as_ref()?.0);
+        let mut crashed = meanwhile.filter(|event| matches!(event.kind, EventKind::Crashed { .. }));
+        if crashed.any(|crash| crash.process.is_some_and(|process| reach.is_running(process))) {
+            return None;
+        }
         causes.into_iter().find_map(|cause| match &cause.kind {
             EventKind::Crashed { .. } | EventKind::Paused { .. } | EventKind::Slowed { .. } => {
                 reach.trouble_of(cause.process?)
@@ -162,20 +167,23 @@ impl<P: Narrate> Simulation<P> {
         })
     }
 
-    /// Follows all that a request has set off and waits for, and returns the absences that have stopped any of its messages.
+    /// Follows all that a request has set off and waits for, and returns the absences that have stopped any of its
+    /// messages. A slow machine counts only if none was lost.
     fn absences_in_the_way(&self, request: &OpRecord, reach: &Reach) -> Vec<Absence> {
         let trace = self.timeline.trace();
         let Some(root) = trace.get(request.invoke_event).and_then(|invoked| invoked.cause) else { return Vec::new() };
         let end = request.completion_event.unwrap_or(EventId(u32::MAX)).min(self.next_event());
         let service = self.timeline.protocol().service();
-        let (mut is_of_request, mut absences) = (vec![true], Vec::new());
+        let (mut is_of_request, mut absences, mut has_lost_message) = (vec![true], Vec::<Absence>::new(), false);
         for event in trace.since(root.0 as usize + 1).take_while(|event| event.id < end).take(SEARCHED_EVENTS_MAX) {
             let cause = if let EventKind::Dropped { sent, .. } = event.kind { Some(sent) } else { event.cause };
             let follows = cause.and_then(|id| id.0.checked_sub(root.0)).is_some_and(|nth| is_of_request[nth as usize])
                 && !matches!(&event.kind, EventKind::Sent { message, .. } if !service.is_awaited(message));
             is_of_request.push(follows);
             absences.extend(follows.then(|| absence_at(event, reach)).flatten());
+            has_lost_message |= follows && matches!(event.kind, EventKind::Dropped { .. });
         }
+        absences.retain(|absence| absence.trouble != Trouble::Slow || !has_lost_message);
         absences
     }
 
@@ -250,6 +258,10 @@ impl<P: Narrate> Simulation<P> {
         let blamed = in_force.iter().rev().filter(|fault| culprits.contains(&fault.event));
         blamed.filter_map(|fault| past.trace.get(fault.event)).collect()
     }
+}
+
+const fn is_repair<P: Narrate>(action: &Event<P>) -> bool {
+    matches!(action.kind, EventKind::Healed { .. } | EventKind::Restarted { .. } | EventKind::Resumed { .. })
 }
 
 const fn is_refused(request: &OpRecord) -> bool {

@@ -172,7 +172,7 @@ impl Service {
                 absence: first.filter(|_| causes.all(|other| other == first)),
             });
             let named = news.other_trouble.as_ref().and_then(|other| other.absence);
-            news.fact.also_absent.retain(|absence| Some(*absence) != named);
+            news.fact.also_absent.retain(|absence| named.is_none_or(|named| !named.is_same_as(*absence)));
         }
         news
     }
@@ -223,15 +223,15 @@ impl ServiceNews {
         }
     }
 
-    /// Returns the reason for the trouble, or else all that the latest outage had, in order.
+    /// Returns the reason for the trouble, or else all that the past outages had, in order.
     pub fn reasons(&self, now: Time) -> Vec<Reason> {
         let other_causes = if self.fact.has_single_cause { &[] } else { &self.fact.also_absent[..] };
         let present = |obstacle| Reason { obstacle, also_absent: other_causes.to_vec(), at: now };
-        match (&self.past_partial_outage, self.past_outages.last()) {
+        match (&self.past_partial_outage, &self.past_outages[..]) {
             _ if self.fact.has_catch() => Vec::new(),
             (Some(partial), _) => partial.reasons.clone(),
-            (None, Some(outage)) => outage.reasons().collect(),
-            (None, None) => self.fact.obstacle.clone().map(present).into_iter().collect(),
+            (None, []) => self.fact.obstacle.clone().map(present).into_iter().collect(),
+            (None, outages) => outages.iter().flat_map(Outage::reasons).collect(),
         }
     }
 

@@ -8,7 +8,7 @@ use model::view::CauseLink;
 use sim::{DropReason, EventId, EventKind as Kind, ProcessId, Span};
 
 use crate::language::{Name, TableStatement};
-use crate::message::{Failure, Response, RowAccess};
+use crate::message::{Failure, Message, Response, RowAccess};
 use crate::note::{RequestOrigin, RowVersion};
 use crate::{Invariant, Note, Programs, Timer};
 
@@ -23,12 +23,26 @@ impl ExplainCauses for Programs {
         match &event.kind {
             // The timer may have been reset for another request since this one began to wait.
             Kind::TimerFired {
-                timer: Timer::RequestTimeout | Timer::OrderTimeout | Timer::Redeliver | Timer::IdleTransactionTimeout,
+                timer:
+                    timer @ (Timer::RequestTimeout | Timer::OrderTimeout | Timer::Redeliver | Timer::IdleTransactionTimeout),
                 ..
             } => {
+                let recent = || past.events_before(event.id).take_while(|other| event.at.since(other.at) <= RECENT);
+                // No request waits for a machine that only works through a queue.
+                let is_awaited = |machine: ProcessId| {
+                    let is_asked = |other: &Event| match &other.kind {
+                        Kind::Sent { to, message, .. } => {
+                            *to == machine && !matches!(message, Message::DeliverQueued(..))
+                        }
+                        _ => false,
+                    };
+                    !matches!(timer, Timer::RequestTimeout | Timer::OrderTimeout) || recent().any(is_asked)
+                };
                 let lost = |other: &&Event| match other.kind {
                     Kind::Dropped { from, to, .. } => from == who || to == who,
-                    Kind::Crashed { .. } | Kind::Paused { .. } => other.process != Some(who),
+                    Kind::Crashed { .. } | Kind::Paused { .. } => {
+                        other.process.is_some_and(|id| id != who && is_awaited(id))
+                    }
                     Kind::Noted(Note::RequestFinished {
                         origin: RequestOrigin::QueuedMessage(store, _),
                         response: Response::Failed(..),
@@ -36,9 +50,8 @@ impl ExplainCauses for Programs {
                     }) => store == who,
                     _ => false,
                 };
-                let mut recent = past.events_before(event.id).take_while(|other| event.at.since(other.at) <= RECENT);
                 let trace = |lost: &Event| Causes::intermediate_cause(CauseLink::NothingHeardSince(lost.at), lost.id);
-                Some(recent.find(lost).map_or_else(Causes::none, trace))
+                Some(recent().find(lost).map_or_else(Causes::none, trace))
             }
             Kind::TimerFired { timer: Timer::NextCustomerOrder, .. } => Some(Causes::none()),
             _ => None,

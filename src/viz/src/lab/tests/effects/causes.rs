@@ -1,7 +1,7 @@
 //! Checks the causes that a lab gives for its trouble, by playing the run again with only some of its faults.
 
 use model::scenario::SETUP_ENDS_AT;
-use model::view::service::{Service, ServiceFact, ServiceState, Support};
+use model::view::service::{Obstacle, Service, ServiceFact, ServiceState, Support};
 use model::view::{EventKind, EventView};
 use registry::Run;
 use sim::{Action, ProcessId, Span, Time};
@@ -48,6 +48,17 @@ impl Replays<'_> {
         (0..).zip(&self.fault_times).filter(|(_, at)| is_among(at)).map(|(nth, _)| 1 << nth).sum()
     }
 
+    /// Returns the faults behind an obstacle, and the earlier ones of a machine that it names.
+    fn behind(&self, obstacle: &Obstacle) -> FaultSet {
+        let now = self.run.cursor_time();
+        let mut faults = self.run.faults_behind(obstacle, now);
+        if let Obstacle::Dependency(absence) = obstacle {
+            let events = self.run.notable_events(Time::ZERO, now).into_iter();
+            faults.extend(events.filter(|event| event.process == Some(absence.process)));
+        }
+        self.set_of(&faults)
+    }
+
     fn replay(&self, faults: FaultSet) -> Run {
         let (mut scenario, now) = (self.run.scenario(), self.run.cursor_time());
         let is_left_out = |at| self.fault_times.binary_search(&at).is_ok_and(|nth| faults & (1 << nth) == 0);
@@ -92,8 +103,9 @@ impl Replays<'_> {
 
 /// Returns what is wrong with the causes in a sentence and in its *Why?*. `since` is the time of the latest change.
 pub(super) fn wrong_causes(state: &LabState, effect: &Effect, since: Time) -> Vec<String> {
-    let listed = effect.explanation.iter().filter(|it| !it.steps.is_empty());
-    let listed: Vec<EventView> = listed.flat_map(|it| state.short_answer(it.event).events).collect();
+    let lists = effect.explanation.iter().filter(|it| !it.steps.is_empty()).map(|it| state.short_answer(it.event));
+    // A conclusion says that it would have happened anyway.
+    let listed: Vec<EventView> = lists.filter(|it| it.conclusion.is_none()).flat_map(|it| it.events).collect();
     state.with_run(|run| check(run, effect, &listed, since))
 }
 
@@ -118,7 +130,8 @@ fn check(run: &Run, effect: &Effect, listed: &[EventView], since: Time) -> Vec<S
             mistakes.push(format!("Why? lists a bystander, {}", event.text.default_wording()));
         }
     }
-    let blamed = fact.obstacle.as_ref().map_or(0, |obstacle| replays.set_of(&run.faults_behind(obstacle, now)));
+    // A protocol's own reason is checked against the picture. Any other is inferred from the requests.
+    let blamed = fact.obstacle.as_ref().filter(|_| !fact.is_forecast()).map_or(0, |obstacle| replays.behind(obstacle));
     let is_excused = matches!(effect.difference, Some(Difference::NoBetter(_)));
     // If the story alone does as much harm, no fault can show that it does any.
     if blamed != 0 && !is_excused && replays.harms_with(0)[0] < harm && !replays.can_harm(blamed) {

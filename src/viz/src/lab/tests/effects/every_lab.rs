@@ -87,7 +87,11 @@ impl Visit {
     }
 
     fn report(&mut self, mistake: &str, text: &str) {
-        self.mistakes.push(format!("{} at {}: {mistake}: {text}", self.name, self.state.now()));
+        let now = self.state.now();
+        let mut actions = self.state.with_run(|run| run.notable_events(Time::ZERO, now));
+        actions.retain(|event| matches!(event.kind, EventKind::Fault | EventKind::FaultRepair));
+        let story: String = actions.iter().map(|it| format!("\n    {} {}", it.at, it.text.default_wording())).collect();
+        self.mistakes.push(format!("{} at {now}: {mistake}: {text}{story}", self.name));
     }
 
     /// Does something that the lab offers. Returns the scenario from before.
@@ -298,7 +302,19 @@ impl Visit {
         } else {
             baseline.events(since, baseline.cursor_time())
         };
-        let is_new = event.at > since && !others.iter().any(|other| letters(&other.text) == letters(&event.text));
+        // A promise that is broken either way isn't the reader's doing, whichever server breaks it.
+        let promise = self
+            .state
+            .with_run(|run| run.brief_view())
+            .invariants
+            .into_iter()
+            .find(|it| it.violation.as_ref().is_some_and(|violation| violation.event == id));
+        let is_broken_anyway = promise.is_some_and(|own| {
+            baseline.brief_view().invariants.iter().any(|it| it.name == own.name && it.violation.is_some())
+        });
+        let is_new = event.at > since
+            && !is_broken_anyway
+            && !others.iter().any(|other| letters(&other.text) == letters(&event.text));
         let actions = self.state.with_run(|run| run.reader_actions(Time::ZERO, event.at));
         let leads_back = answer.conclusion.is_some()
             || answer.events.iter().any(|step| actions.iter().any(|action| action.id == step.id));

@@ -872,7 +872,7 @@ fn one_clients_certain_stop_doesnt_hide_the_failures_of_another() {
     let state = with_isolations("the-rename", &[(753, "A"), (3_011, "DB"), (4_270, "Plan")]);
     assert_eq!(
         sentence_at(&state, 5_652),
-        "Requests from the operator have stopped: Plan is cut off from the operator. Requests from a customer are in trouble too: DB is cut off from B."
+        "Requests from the operator have stopped: Plan is cut off from the operator. Requests from a customer are in trouble too: DB is cut off from B. Meanwhile, A is cut off from DB, and A is cut off from a customer."
     );
 }
 
@@ -1040,9 +1040,9 @@ fn with_slowdown(number: &str, at: u64, name: &str) -> LabState {
 }
 
 #[test]
-fn a_slow_machine_shares_the_blame_for_a_timeout_but_not_for_a_refusal() {
+fn a_slow_machine_is_blamed_for_a_timeout_but_not_for_a_refusal() {
     let timeout = sentence_at(&with_slowdown("8-2", 2_400, "Shop"), 5_000);
-    assert!(timeout.contains("timed out: email is down, and Shop is slow."), "{timeout}");
+    assert!(timeout.contains("timed out: Shop is slow. Meanwhile, email is down."), "{timeout}");
     let refusal = sentence_at(&with_slowdown("10-4", 1_700, "Flight"), 3_350);
     assert!(refusal.contains("was refused. Meanwhile, Flight is slow."), "{refusal}");
 }
@@ -1060,4 +1060,21 @@ fn clients_that_have_each_lost_their_server_are_told_which() {
     act(&state, 580, Action::Pause(server(&state, "A").into()));
     let sentence = sentence_at(&state, 750);
     assert!(sentence.contains("but not from Script: A is paused, and C is down."), "{sentence}");
+}
+
+#[test]
+fn one_clients_stop_doesnt_hide_a_cut_that_holds_up_other_work() {
+    let state = lab_named("the-rollback");
+    act(&state, 2_323, cut(&state, ["Packer", "Queue"]));
+    act(&state, 3_394, Action::Crash(server(&state, "Plan").into()));
+    let sentence = sentence_at(&state, 11_760);
+    assert!(sentence.contains("Plan is down. Meanwhile, Queue is cut off from Packer."), "{sentence}");
+}
+
+#[test]
+fn a_machine_that_only_works_through_a_queue_isnt_blamed_for_a_request() {
+    let state = lab_named("the-note");
+    act(&state, 1_471, Action::Pause(server(&state, "DB").into()));
+    let sentence = sentence_at(&state, 4_151);
+    assert!(sentence.contains("were refused: DB is paused. Meanwhile, email is down."), "{sentence}");
 }

@@ -176,3 +176,12 @@ fn why_leaves_out_the_slowness_of_a_machine_that_is_down() {
     state.seek(ms(8_300));
     assert_eq!(why(&state)[0], "The lesson crashes n7");
 }
+
+#[test]
+fn why_explains_each_of_the_outages_that_the_sentence_adds_up() {
+    let state = with_isolations("the-numbers", &[(7_040, "Book")]);
+    let (from, to) = (server(&state, "B").into(), server(&state, "Book").into());
+    act(&state, 7_529, Action::Heal { from, to, both_ways: true });
+    assert!(sentence_at(&state, 12_636).starts_with("Payouts stopped twice"));
+    assert_eq!(why(&state)[..2], ["The lesson pauses A", "You cut Book off from everything else"]);
+}
