@@ -100,10 +100,6 @@ pub enum ToolCommand {
     PerformMove(usize),
     /// Drops a process on a place of its scene.
     Drop(Move),
-    /// Fires the selected server's election timer.
-    ForceElection,
-    /// Fires the election timers of all servers that wait for a leader.
-    SplitVote,
     /// Sends a write, or opens the client's menu if clients don't target one server or the keys are words.
     Write,
     /// Sends a read.
@@ -211,6 +207,10 @@ pub enum DetailsCommand {
     ShowNextBranch,
     /// Seeks to where the next action will start another branch.
     PrepareBranch,
+    /// Fires the selected server's election timer.
+    ForceElection,
+    /// Fires the election timers of all servers that wait for a leader.
+    SplitVote,
 }
 
 impl From<CoreCommand> for Command {

@@ -18,7 +18,7 @@ pub fn is_leader(server: &NodeView) -> bool {
 
 impl LabState {
     /// Fires the selected server's election timer.
-    pub(crate) fn force_election(&self) {
+    pub fn force_election(&self) {
         let snapshot = self.snapshot.get();
         match self.selected_server().and_then(|id| snapshot.node(id)) {
             None => self.feedback.notice.set("Select a server first.".to_owned()),
@@ -33,7 +33,7 @@ impl LabState {
     }
 
     /// Fires the timers of all servers that wait for a leader.
-    pub(crate) fn force_split_vote(&self) {
+    pub fn force_split_vote(&self) {
         let snapshot = self.snapshot.get();
         let waiting: Vec<_> = snapshot.view.nodes.iter().filter(|server| awaits_leader(server)).collect();
         if waiting.len() < 2 {

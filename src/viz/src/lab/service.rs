@@ -93,8 +93,7 @@ impl ServiceReport {
         if events.is_empty() {
             let fact = &self.news.fact;
             let is_open = |it: &&Outage| (it.operation, it.client, it.to) == (fact.operation, fact.client, None);
-            let mut earlier: Vec<Reason> =
-                self.service.outages.iter().filter(is_open).flat_map(Outage::reasons).collect();
+            let mut earlier = Outage::reasons_of(&mut self.service.outages.iter().filter(is_open));
             events = faults_behind_all(run, &earlier);
             // A fault that has been repaired would be taken for one that lasts.
             for reason in &mut earlier {

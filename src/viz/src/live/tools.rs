@@ -24,8 +24,6 @@ pub(super) fn run_command(handle: &LabHandle, command: ToolCommand) {
             None => state.feedback.notice.set("Click a machine first.".to_owned()),
         },
         ToolCommand::Drop(chosen) => state.perform_move(&chosen),
-        ToolCommand::ForceElection => state.force_election(),
-        ToolCommand::SplitVote => state.force_split_vote(),
         ToolCommand::Reconnect(id) => state.reconnect(id),
         ToolCommand::PerformMove(nth) => {
             if let Some(chosen) = menu::moves_of_selection(state).get(nth) {

@@ -322,16 +322,26 @@ impl Outage {
         }
     }
 
-    /// Returns its reasons, from the first on.
-    pub fn reasons(&self) -> impl Iterator<Item = Reason> {
-        let first = |obstacle| Reason { obstacle, also_absent: self.also_absent.clone(), at: self.from };
-        self.obstacle.clone().map(first).into_iter().chain(self.later_reasons.iter().cloned())
+    /// Returns the reasons of some outages, from the first on.
+    pub fn reasons_of(outages: &mut dyn Iterator<Item = &Self>) -> Vec<Reason> {
+        let mut reasons = Vec::new();
+        for outage in outages {
+            if let Some(obstacle) = outage.obstacle.clone() {
+                reasons.push(Reason { obstacle, also_absent: outage.also_absent.clone(), at: outage.from });
+            }
+            for reason in &outage.later_reasons {
+                reasons.push(reason.clone());
+            }
+        }
+        reasons
     }
 
     /// Records what is in the way at a time, unless it has had that reason.
     pub(crate) fn add_reason(&mut self, obstacle: Option<Obstacle>, also_absent: Vec<Absence>, at: Time) {
         let Some(obstacle) = obstacle else { return };
-        let is_known = self.reasons().any(|known| known.obstacle == obstacle && known.also_absent == also_absent);
+        let is_first = self.obstacle.as_ref() == Some(&obstacle) && self.also_absent == also_absent;
+        let is_known = is_first
+            || self.later_reasons.iter().any(|known| known.obstacle == obstacle && known.also_absent == also_absent);
         if !is_known && self.later_reasons.len() < LATER_REASONS_MAX {
             self.later_reasons.push(Reason { obstacle, also_absent, at });
         }

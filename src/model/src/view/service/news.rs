@@ -115,7 +115,7 @@ impl Service {
         PartialOutage {
             length: Span(partial().map(ended_length).sum()),
             length_for_all: Span(self.outages.iter().filter(is_within).map(ended_length).sum()),
-            reasons: partial().flat_map(Outage::reasons).collect(),
+            reasons: Outage::reasons_of(&mut partial()),
         }
     }
 
@@ -231,7 +231,7 @@ impl ServiceNews {
             _ if self.fact.has_catch() => Vec::new(),
             (Some(partial), _) => partial.reasons.clone(),
             (None, []) => self.fact.obstacle.clone().map(present).into_iter().collect(),
-            (None, outages) => outages.iter().flat_map(Outage::reasons).collect(),
+            (None, outages) => Outage::reasons_of(&mut outages.iter()),
         }
     }
 

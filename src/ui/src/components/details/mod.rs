@@ -202,6 +202,8 @@ fn run_command(handle: &LabHandle, command: DetailsCommand) {
             );
         }
         DetailsCommand::PrepareBranch => branches::seek_to_branch_point(state),
+        DetailsCommand::ForceElection => state.force_election(),
+        DetailsCommand::SplitVote => state.force_split_vote(),
     }
 }
 

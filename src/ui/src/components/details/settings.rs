@@ -7,7 +7,7 @@ use model::dials;
 use model::settings::{Dial, Setting};
 use pictures::words;
 use registry::Scenario;
-use viz::figure::command::ToolCommand;
+use viz::figure::command::DetailsCommand;
 use viz::forms::setting::{default_unit, describe_refused_choices, normalize_typed_value, refused_choices, value_text};
 use viz::forms::slider::accepted_stops;
 use viz::lab::comparison_targets::ComparisonTarget;
@@ -191,11 +191,11 @@ fn election_controls(lab: LabContext, state: &LabState) -> Option<AnyView> {
     let can_split = allows_faults && waiting >= 2;
     let view = view! {
         <div class="luck-row">
-            <button class="btn" type="button" data-do="elect" disabled=!can_elect on:click=move |_| lab.send(ToolCommand::ForceElection)><span>"Elect "{name}</span></button>
+            <button class="btn" type="button" data-do="elect" disabled=!can_elect on:click=move |_| lab.send(DetailsCommand::ForceElection)><span>"Elect "{name}</span></button>
             <span>{hint}</span>
         </div>
         <div class="luck-row">
-            <button class="btn" type="button" data-do="split-vote" disabled=!can_split on:click=move |_| lab.send(ToolCommand::SplitVote)>"Split the vote"</button>
+            <button class="btn" type="button" data-do="split-vote" disabled=!can_split on:click=move |_| lab.send(DetailsCommand::SplitVote)>"Split the vote"</button>
             <span>{format!("The timers of all who wait for a leader run out at once: {waiting} of {} servers.", servers.len())}</span>
         </div>
     };
