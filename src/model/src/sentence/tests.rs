@@ -126,6 +126,16 @@ fn durations_dont_tell_events_apart_but_other_arguments_do() {
 }
 
 #[test]
+fn sentences_about_other_processes_differ_only_in_their_names() {
+    let suspects =
+        |id: u8, round: u64| say!("{me} suspects {other} in {round}", me = name(0, "A"), other = name(id, "X"));
+    assert!(!suspects(1, 2).is_like(&suspects(2, 2)) && suspects(1, 2).is_like_but_for_names(&suspects(2, 2)));
+    assert!(!suspects(1, 2).is_like_but_for_names(&suspects(1, 3)));
+    let crash = |id: u8| say!("crash {them}", them = list(&[name(id, "X"), name(9, "Y")]));
+    assert!(crash(1).shares_name_with(&suspects(1, 2)) && !crash(2).shares_name_with(&suspects(1, 2)));
+}
+
+#[test]
 fn durations_are_rounded_as_their_place_needs() {
     let shown = |round: fn(Span) -> Sentence, us| round(Span(us)).default_clause();
     assert_eq!(

@@ -45,6 +45,13 @@ pub struct Name {
     pub(super) name: Arc<str>,
 }
 
+/// Which processes two sentences that resemble each other may name.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Names {
+    Same,
+    Any,
+}
+
 /// Whoever has acted on a run from outside.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Actor {
@@ -151,14 +158,24 @@ impl Sentence {
 
     /// Whether both say the same apart from durations and moments, which differ with every change of timing.
     pub fn is_like(&self, other: &Self) -> bool {
+        self.resembles(other, Names::Same)
+    }
+
+    /// The same, although they may be about other processes.
+    pub fn is_like_but_for_names(&self, other: &Self) -> bool {
+        self.resembles(other, Names::Any)
+    }
+
+    fn resembles(&self, other: &Self, names: Names) -> bool {
         let has_same_form = match (&self.0, &other.0) {
+            (Part::Process(_), Part::Process(_)) if names == Names::Any => true,
             (Part::Filled { template: one, .. }, Part::Filled { template: other, .. }) => one == other,
             (Part::List { items: one, .. }, Part::List { items: other, .. }) => one.len() == other.len(),
             (Part::Term(one), Part::Term(other)) => one.topic == other.topic,
             (Part::Duration(_), Part::Duration(_)) => true,
             _ => self == other,
         };
-        has_same_form && self.children().iter().zip(other.children()).all(|(one, other)| one.is_like(other))
+        has_same_form && self.children().iter().zip(other.children()).all(|(one, other)| one.resembles(other, names))
     }
 
     /// Whether it, or a clause in it, says what `other` says of its subject, whether or not of the same one.
@@ -172,6 +189,17 @@ impl Sentence {
             _ => false,
         };
         is_same || self.children().iter().any(|child| child.repeats(other))
+    }
+
+    fn names(&self, process: ProcessId) -> bool {
+        matches!(&self.0, Part::Process(name) if name.id == process)
+            || self.children().iter().any(|child| child.names(process))
+    }
+
+    /// Whether any process is named in both.
+    pub fn shares_name_with(&self, other: &Self) -> bool {
+        matches!(&self.0, Part::Process(name) if other.names(name.id))
+            || self.children().iter().any(|child| child.shares_name_with(other))
     }
 
     /// Whether it names the scenario's author, whose word depends on whether the run belongs to a lesson.

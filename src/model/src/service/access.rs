@@ -159,12 +159,15 @@ impl Access {
         let key_count: usize = supplies.iter().map(|supply| supply.keys.len()).sum();
         let open_shares = (answers.len() - blocked().count()) as u64;
         let obstacle = blocked()
-            .min_by_key(|(supply, (obstacle, _))| (supply.keys.is_empty(), obstacle.absence().is_none()))
+            .min_by_key(|(supply, (obstacle, _))| (supply.keys.is_empty(), obstacle.absences().is_empty()))
             .map(|(_, (obstacle, _))| obstacle.clone());
         let mut also_absent: Vec<Absence> = Vec::new();
-        for absence in blocked().filter_map(|(_, (obstacle, _))| obstacle.absence()) {
-            if obstacle != Some(Obstacle::Dependency(absence)) && !also_absent.contains(&absence) {
-                also_absent.push(absence);
+        let named = obstacle.as_ref().map_or(&[][..], Obstacle::absences);
+        for (_, (other, _)) in blocked() {
+            for absence in other.absences() {
+                if !named.contains(absence) && !also_absent.contains(absence) {
+                    also_absent.push(*absence);
+                }
             }
         }
         let margin = |support: &Support| match support {

@@ -40,6 +40,13 @@ pub enum Request {
     SwitchVersion(Option<ProgramVersionIndex>),
 }
 
+impl Message {
+    /// Whether a request may be waiting for it. What is in an outbox or a queue is delivered in the background.
+    pub(crate) const fn is_awaited(&self) -> bool {
+        !matches!(self, Self::DeliverQueued(..))
+    }
+}
+
 /// The data that travels with an order from service to service.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct CustomerOrder {

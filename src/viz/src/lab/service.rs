@@ -24,20 +24,20 @@ pub(crate) struct ServiceReport {
 pub(crate) struct Explanation {
     /// The event that the button names.
     pub(crate) event: EventId,
-    /// What led up to it, and the event itself. Empty if its own causes are the answer.
-    pub(crate) steps: Vec<EventView>,
+    /// What led up to it, and the event itself. `None` if its own causes are the answer.
+    pub(crate) steps: Option<Vec<EventView>>,
     /// What those have put in the service's way.
     pub(crate) reasons: Vec<Reason>,
 }
 
 impl Explanation {
     pub(crate) const fn of_event(event: EventId) -> Self {
-        Self { event, steps: Vec::new(), reasons: Vec::new() }
+        Self { event, steps: None, reasons: Vec::new() }
     }
 
     /// Returns `None` if there are no steps.
     pub(crate) fn of_steps(steps: Vec<EventView>) -> Option<Self> {
-        Some(Self { event: steps.last()?.id, steps, reasons: Vec::new() })
+        Some(Self { event: steps.last()?.id, steps: Some(steps), reasons: Vec::new() })
     }
 }
 

@@ -26,24 +26,26 @@ impl LabState {
         let effect = self.compute_effect();
         let trouble = effect.as_ref().map(|effect| &effect.report.news).filter(|news| news.fact.is_troubled());
         let explanation = effect.as_ref().and_then(|effect| effect.explanation.as_ref()).filter(|it| it.event == id);
-        let has_steps = explanation.filter(|it| !it.steps.is_empty());
-        let mut answer = has_steps.map_or_else(|| self.explain_event(id, trouble.is_some()), |it| self.list_steps(it));
+        let listed = explanation.and_then(|it| self.list_steps(it));
+        let has_steps = listed.is_some();
+        let mut answer = listed.unwrap_or_else(|| self.explain_event(id, trouble.is_some()));
         // That takes other runs, which are too slow to repeat in every frame.
         if answer.conclusion.is_none()
             && explanation.is_some()
             && !self.playback.playing.get()
             && let Some(excuse) = trouble.and_then(|news| self.excuse_trouble(id, &answer.events, news))
         {
-            answer.events.retain(|event| has_steps.is_none() || !excuse.bystanders.contains(&event.id));
+            answer.events.retain(|event| !has_steps || !excuse.bystanders.contains(&event.id));
             answer.conclusion = Some(excuse.sentence);
         }
         answer
     }
 
-    fn list_steps(&self, explanation: &Explanation) -> ShortAnswer {
+    fn list_steps(&self, explanation: &Explanation) -> Option<ShortAnswer> {
+        let events = explanation.steps.clone()?;
         let wording = self.with_run(|run| self.service_wording(run));
         let rule = explanation.reasons.iter().find_map(|reason| wording.rule_behind(&reason.obstacle));
-        ShortAnswer { events: explanation.steps.clone(), measurements: rule.into_iter().collect(), conclusion: None }
+        Some(ShortAnswer { events, measurements: rule.into_iter().collect(), conclusion: None })
     }
 
     /// `is_failing` says whether the service is in trouble.

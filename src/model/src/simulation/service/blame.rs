@@ -45,7 +45,7 @@ impl<P: Narrate> Simulation<P> {
             Some(Obstacle::NoQuorum(group)) if absences.iter().any(|it| group.members.contains(it.process)) => {
                 Some(Obstacle::NoQuorum(group))
             }
-            _ => Obstacle::of_absences(absences),
+            _ => Obstacle::of_absences(&absences.iter().map(|it| self.earliest_of(*it, reach)).collect::<Vec<_>>()),
         };
         if let Some(failure) = sighting.latest_failure {
             let absences = self.absences_behind_failure(failure, reach);
@@ -55,8 +55,7 @@ impl<P: Narrate> Simulation<P> {
             return;
         }
         let held_up = |request: &&OpRecord| {
-            let absences = self.without_innocent_slowness(self.absences_in_the_way(request, reach), request);
-            Some((request.invoked_at, obstacle_of(request, &absences)?))
+            Some((request.invoked_at, obstacle_of(request, &self.absences_in_the_way(request, reach))?))
         };
         let found = sighting.slow.iter().take(SEARCHED_REQUESTS_MAX).find_map(held_up);
         let found = found
@@ -74,8 +73,14 @@ impl<P: Narrate> Simulation<P> {
 
     /// Returns since when a machine that is to blame has been absent.
     pub(super) fn absent_since(&self, obstacle: &Obstacle) -> Option<Time> {
-        obstacle.absence()?;
+        obstacle.absences().first()?;
         Some(self.faults_of(obstacle, self.timeline.now()).first()?.at)
+    }
+
+    /// A cut takes nothing from a machine that was already down or paused, although it is the cut that stops the messages.
+    fn earliest_of(&self, absence: Absence, reach: &Reach) -> Absence {
+        let since = |absence| self.absent_since(&Obstacle::Dependency(absence));
+        reach.halt_of(absence.process).filter(|halt| since(*halt) < since(absence)).unwrap_or(absence)
     }
 
     /// Names the other machines that are down, paused, slow or cut off, so that one of several doesn't get all
@@ -130,17 +135,7 @@ impl<P: Narrate> Simulation<P> {
         let in_the_way = self.absences_in_the_way(failure, reach);
         let cause = self.cause_of_failure(failure, &in_the_way, reach);
         let slow = in_the_way.into_iter().filter(|absence| absence.trouble == Trouble::Slow);
-        self.without_innocent_slowness(cause.into_iter().chain(slow).collect(), failure)
-    }
-
-    /// Slowness explains no refusal. Nor does it explain a request that has met a repair, because a crash before that
-    /// may have lost it.
-    fn without_innocent_slowness(&self, mut absences: Vec<Absence>, request: &OpRecord) -> Vec<Absence> {
-        let past = self.branch_past();
-        let has_met_repair =
-            past.actions_before(self.next_event()).any(|it| is_repair(it) && it.at >= request.invoked_at);
-        absences.retain(|absence| absence.trouble != Trouble::Slow || !(has_met_repair || is_refused(request)));
-        absences
+        cause.into_iter().chain(slow).collect()
     }
 
     fn cause_of_failure(&self, failure: &OpRecord, in_the_way: &[Absence], reach: &Reach) -> Option<Absence> {
@@ -152,9 +147,7 @@ impl<P: Narrate> Simulation<P> {
             return None;
         }
         causes.into_iter().find_map(|cause| match &cause.kind {
-            EventKind::Crashed { .. } | EventKind::Paused { .. } | EventKind::Slowed { .. } => {
-                reach.trouble_of(cause.process?)
-            }
+            EventKind::Crashed { .. } | EventKind::Paused { .. } => reach.halt_of(cause.process?),
             EventKind::Cut { links, .. } => {
                 let is_of_cut = |absence: &&Absence| {
                     matches!(absence.trouble, Trouble::CutOffFrom(other)
@@ -168,7 +161,7 @@ impl<P: Narrate> Simulation<P> {
     }
 
     /// Follows all that a request has set off and waits for, and returns the absences that have stopped any of its
-    /// messages. A slow machine counts only if none was lost.
+    /// messages.
     fn absences_in_the_way(&self, request: &OpRecord, reach: &Reach) -> Vec<Absence> {
         let trace = self.timeline.trace();
         let Some(root) = trace.get(request.invoke_event).and_then(|invoked| invoked.cause) else { return Vec::new() };
@@ -183,7 +176,13 @@ impl<P: Narrate> Simulation<P> {
             absences.extend(follows.then(|| absence_at(event, reach)).flatten());
             has_lost_message |= follows && matches!(event.kind, EventKind::Dropped { .. });
         }
-        absences.retain(|absence| absence.trouble != Trouble::Slow || !has_lost_message);
+        // Slowness explains no refusal, and no request that has lost a message. A crash before a repair may have lost one.
+        let past = self.branch_past();
+        let has_met_repair =
+            past.actions_before(self.next_event()).any(|it| is_repair(it) && it.at >= request.invoked_at);
+        if has_lost_message || has_met_repair || is_refused(request) {
+            absences.retain(|absence| absence.trouble != Trouble::Slow);
+        }
         absences
     }
 
@@ -213,7 +212,7 @@ impl<P: Narrate> Simulation<P> {
                 }
                 _ => Some(Obstacle::Dependency(slow)),
             },
-            Some(absence) => Some(Obstacle::Dependency(absence)),
+            Some(absence) => Some(Obstacle::Dependency(self.earliest_of(absence, reach))),
             None => bottleneck(),
         }
     }

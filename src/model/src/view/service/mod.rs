@@ -8,7 +8,7 @@ use serde::{Deserialize, Serialize};
 use sim::{EventId, OpId, ProcessId, Span, Time};
 
 pub use self::disruption::Disruption;
-pub use self::news::{OtherTrouble, PartialOutage, ServiceNews};
+pub use self::news::{PartialOutage, ServiceNews};
 pub use self::obstacle::{Absence, Headcount, Hitch, MonitorTrouble, Obstacle, Population, Support, Trouble};
 use crate::collections::members::Members;
 use crate::op::Op;

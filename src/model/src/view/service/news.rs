@@ -2,7 +2,7 @@
 
 use sim::{ProcessId, Span, Time};
 
-use super::{Absence, Obstacle, Operation, Outage, Reason, Service, ServiceFact, ServiceState, Support};
+use super::{Obstacle, Operation, Outage, Reason, Service, ServiceFact, ServiceState, Support};
 use crate::collections::members::Members;
 
 /// The worst that is true of a service now or, if all is well, what has happened to it.
@@ -13,8 +13,8 @@ pub struct ServiceNews {
     pub affected: Vec<ProcessId>,
     /// The clients that are served all the same.
     pub spared: Vec<ProcessId>,
-    /// Set if other clients have lesser trouble, or trouble that is less certain.
-    pub other_trouble: Option<OtherTrouble>,
+    /// The facts of other clients that have lesser trouble, or trouble that is less certain.
+    pub other_trouble: Vec<ServiceFact>,
     /// Whether it is about writes, and reads fare just the same.
     pub includes_reads: bool,
     /// An operation that works for the same clients, although this one doesn't.
@@ -41,13 +41,6 @@ pub struct ServiceNews {
     pub is_of_inner_store: bool,
     /// Whether it is about requests, and no client has sent one yet.
     pub is_untried: bool,
-}
-
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct OtherTrouble {
-    pub clients: Vec<ProcessId>,
-    /// The cause, if it is one machine for all of them.
-    pub absence: Option<Absence>,
 }
 
 /// The times in which an operation didn't work for some of the data, taken together.
@@ -166,13 +159,9 @@ impl Service {
                 ids(&|it| !it.is_troubled() && is_served(it) && !self.asks_only_for_other(it.operation, it.client));
             let is_other =
                 |it: &ServiceFact| it.is_troubled() && it.client.is_some_and(|id| !news.affected.contains(&id));
-            let mut causes = clients().filter(|it| is_other(it)).map(|it| it.obstacle.as_ref()?.absence());
-            news.other_trouble = causes.next().map(|first| OtherTrouble {
-                clients: ids(&is_other),
-                absence: first.filter(|_| causes.all(|other| other == first)),
-            });
-            let named = news.other_trouble.as_ref().and_then(|other| other.absence);
-            news.fact.also_absent.retain(|absence| named.is_none_or(|named| !named.is_same_as(*absence)));
+            news.other_trouble = clients().filter(|it| is_other(it)).cloned().collect();
+            let named = news.cause_of_other_trouble().map_or(&[][..], Obstacle::absences).to_vec();
+            news.fact.also_absent.retain(|absence| !named.iter().any(|named| named.is_same_as(*absence)));
         }
         news
     }
@@ -206,7 +195,7 @@ impl ServiceNews {
             fact: fact.clone(),
             affected: fact.client.into_iter().collect(),
             spared: Vec::new(),
-            other_trouble: None,
+            other_trouble: Vec::new(),
             includes_reads: false,
             still_working: None,
             may_read_stale: false,
@@ -233,6 +222,12 @@ impl ServiceNews {
             (None, []) => self.fact.obstacle.clone().map(present).into_iter().collect(),
             (None, outages) => Outage::reasons_of(&mut outages.iter()),
         }
+    }
+
+    /// Returns what is in the way of the other clients, if it is the same for all of them.
+    pub fn cause_of_other_trouble(&self) -> Option<&Obstacle> {
+        let first = self.other_trouble.first()?;
+        first.obstacle.as_ref().filter(|_| self.other_trouble.iter().all(|other| other.obstacle == first.obstacle))
     }
 
     /// Returns the total length of the past outages.

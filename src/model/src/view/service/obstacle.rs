@@ -261,7 +261,7 @@ impl Obstacle {
     }
 
     /// Blames all of some machines, each once.
-    pub(crate) fn of_absences(all: &[Absence]) -> Option<Self> {
+    pub fn of_absences(all: &[Absence]) -> Option<Self> {
         let mut absences: Vec<Absence> = Vec::new();
         for absence in all {
             if !absences.iter().any(|known| known.is_same_as(*absence)) {
@@ -273,11 +273,6 @@ impl Obstacle {
             [only] => Some(Self::Dependency(only)),
             _ => Some(Self::Dependencies { absences }),
         }
-    }
-
-    /// Returns the machine that doesn't answer, if that is all there is to it.
-    pub(crate) const fn absence(&self) -> Option<Absence> {
-        if let Self::Dependency(absence) = self { Some(*absence) } else { None }
     }
 
     /// Returns the machines that don't answer, if that is all there is to it.

@@ -84,8 +84,8 @@ impl ServiceWording {
             state = say!("{state}. {rest}");
         }
         let is_named = |id: &ProcessId| {
-            let blamed = news.fact.obstacle.iter().filter_map(Obstacle::absence);
-            blamed.chain(news.fact.also_absent.iter().copied()).any(|absence| absence.process == *id)
+            let blamed = news.fact.obstacle.as_ref().map_or(&[][..], Obstacle::absences);
+            blamed.iter().chain(&news.fact.also_absent).any(|absence| absence.process == *id)
         };
         match news.left_behind.iter().filter(|id| !is_named(id)).collect() {
             Members::EMPTY => state,
@@ -168,11 +168,7 @@ impl ServiceWording {
                     stranded => say!("{resume}, but not for {who}", who = self.clients(stranded)),
                 }
             }
-            _ if let Some(other) = &news.other_trouble => {
-                let Topic { what, n } = self.topic(fact.operation, false, &other.clients);
-                let trouble = say!("{what} {n|is|are} in trouble too");
-                other.absence.map_or(trouble.clone(), |it| say!("{trouble}: {reason}", reason = self.absences(&[it])))
-            }
+            _ if !news.other_trouble.is_empty() => self.other_trouble(news),
             _ if news.may_read_stale => say!("[reads] go on, but may be stale"),
             (_, Some(other)) => say!(service_also_goes_on, "{what} go on", what = topic_of(other).what),
             (ServiceState::Unknown, _) if !news.spared.is_empty() => {
@@ -194,6 +190,20 @@ impl ServiceWording {
             },
             _ => return None,
         })
+    }
+
+    /// Says how the clients fare that the news isn't mainly about. Their trouble may have nothing to do with it.
+    fn other_trouble(&self, news: &ServiceNews) -> Sentence {
+        let clients: Vec<ProcessId> = news.other_trouble.iter().filter_map(|fact| fact.client).collect();
+        let topic = self.topic(news.fact.operation, false, &clients);
+        let trouble = match &news.other_trouble[..] {
+            [only] => self.state(only, &topic, &ServiceNews::of_fact(only)),
+            _ => say!("{what} {n|is|are} in trouble too", what = topic.what, n = topic.n),
+        };
+        match news.cause_of_other_trouble() {
+            Some(cause) => say!("{trouble}: {reason}", reason = self.obstacle(cause)),
+            None => trouble,
+        }
     }
 
     /// Describes one fact by itself.

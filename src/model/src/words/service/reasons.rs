@@ -9,6 +9,8 @@ use crate::view::service::{Absence, Headcount, Hitch, MonitorTrouble, Obstacle, 
 const SPELLED_MAX: usize = 9;
 /// The most servers that a clause names.
 const NAMED_MAX: u8 = 4;
+/// The most clauses that give the reasons of several clients.
+const CLAUSES_MAX: usize = 3;
 const CLAUSES: &Separators = &Separators { between: ", ", before_last: ", and " };
 
 impl ServiceWording {
@@ -78,7 +80,7 @@ impl ServiceWording {
             Obstacle::ServersOutOfReach { client, .. } => {
                 say!(servers_are_out_of_reach, "{me} can't reach any running server", me = name(client))
             }
-            Obstacle::ClientsCutOff { ref of_each, .. } if let Some(halts) = as_halts(of_each) => self.obstacle(&halts),
+            Obstacle::ClientsCutOff { ref of_each, .. } if let Some(own) = self.own_reasons(of_each) => own,
             Obstacle::ClientsCutOff { ref clients, leader, .. } => {
                 let target = leader.map(|id| say!("{leader}, the {role}", leader = name(id), role = self.leader()));
                 let target = target.unwrap_or_else(|| say!("a server that could serve them"));
@@ -120,14 +122,30 @@ impl ServiceWording {
         }
     }
 
+    /// Words the obstacles of several clients one by one, if any of them is more than a matter of the client's links.
+    fn own_reasons(&self, of_each: &[Obstacle]) -> Option<Sentence> {
+        let (mut absences, mut clauses, mut is_about_servers) = (Vec::new(), Vec::new(), false);
+        for obstacle in of_each {
+            is_about_servers |= match obstacle {
+                Obstacle::Dependency(absence) => !matches!(absence.trouble, Trouble::CutOffFrom(_)),
+                Obstacle::LeaderOutOfReach { of_own_leader, .. } => of_own_leader.is_some(),
+                _ => !obstacle.is_about_clients(),
+            };
+            match obstacle.absences() {
+                [] if clauses.contains(&self.obstacle(obstacle)) => {}
+                [] => clauses.push(self.obstacle(obstacle)),
+                some => absences.extend_from_slice(some),
+            }
+        }
+        clauses.extend(Obstacle::of_absences(&absences).map_or_default(|all| self.absence_clauses(all.absences())));
+        (is_about_servers && clauses.len() <= CLAUSES_MAX).then(|| joined(clauses, CLAUSES))
+    }
+
     /// Words an obstacle, with the other machines that are absent.
     pub(super) fn reason(&self, obstacle: &Obstacle, also_absent: &[Absence]) -> Sentence {
-        match obstacle {
+        match obstacle.absences() {
             _ if also_absent.is_empty() => self.obstacle(obstacle),
-            Obstacle::Dependency(first) => {
-                let all: Vec<Absence> = [first].into_iter().chain(also_absent).copied().collect();
-                self.absences(&all)
-            }
+            named @ [_, ..] => self.absences(&[named, also_absent].concat()),
             _ => joined([self.obstacle(obstacle)].into_iter().chain(self.absence_clauses(also_absent)), CLAUSES),
         }
     }
@@ -286,7 +304,7 @@ impl ServiceWording {
             None if former.is_none() => return say!(no_leader_yet, "there is no {role} yet"),
             None => say!(no_new_leader_yet, "there is no new {role} yet"),
             Some(Hitch::NoRemedy { is_out_of_reach: true, .. }) => {
-                say!(new_leader_is_out_of_reach, "the next {role} will be out of reach")
+                say!(new_leader_is_out_of_reach, "these [requests] won't reach the next {role}")
             }
             Some(Hitch::NoRemedy { .. }) => say!(new_leader_wont_help, "the next {role} won't be able to commit"),
             Some(Hitch::NoWinner { .. }) if self.is_leader_appointed => {
@@ -343,12 +361,6 @@ impl ServiceWording {
         };
         if unaware == 0 { wrong } else { say!("{wrong}, and {behind}") }
     }
-}
-
-/// Returns one obstacle for those of several clients, if each has only lost its server to a crash or a pause.
-fn as_halts(of_each: &[Obstacle]) -> Option<Obstacle> {
-    let halt = |obstacle: &Obstacle| obstacle.absence().filter(|it| !matches!(it.trouble, Trouble::CutOffFrom(_)));
-    Obstacle::of_absences(&of_each.iter().map(halt).collect::<Option<Vec<_>>>()?)
 }
 
 fn spelled(number: u8) -> Sentence {

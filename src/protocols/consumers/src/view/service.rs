@@ -94,9 +94,12 @@ impl Consumers {
         }
         let shared = reach.halt_of(warehouse).or_else(|| reach.halt_of(broker_id));
         // Any other consumer could take the partition over.
-        if shared.is_none() && able.is_empty() && self.layout.consumers().count() > 1 {
-            let absences = self.layout.consumers().filter_map(absence_of).collect();
-            return Supply::blocked(Obstacle::Dependencies { absences });
+        if shared.is_none()
+            && able.is_empty()
+            && let Some(obstacle) =
+                Obstacle::of_absences(&self.layout.consumers().filter_map(absence_of).collect::<Vec<_>>())
+        {
+            return Supply::blocked(obstacle);
         }
         let of_anyone = || self.layout.consumers().find_map(absence_of).filter(|_| able.is_empty() || is_starved);
         let absence = shared.or_else(|| owner.and_then(absence_of)).or_else(of_anyone);

@@ -123,11 +123,9 @@ impl Coordination {
         let able: Members = cashiers.iter().filter(|id| absence_of(*id).is_none()).collect();
         if able.is_empty() {
             let absences: Vec<_> = cashiers.iter().filter_map(absence_of).collect();
-            return Supply::blocked(match absences[..] {
-                _ if cashiers.intersection(reach.running()).is_empty() => Obstacle::NoCashier { cashiers },
-                [only] => Obstacle::Dependency(only),
-                _ => Obstacle::Dependencies { absences },
-            });
+            let is_any_running = !cashiers.intersection(reach.running()).is_empty();
+            let obstacle = Obstacle::of_absences(&absences).filter(|_| is_any_running);
+            return Supply::blocked(obstacle.unwrap_or(Obstacle::NoCashier { cashiers }));
         }
         let serving = store.serving;
         let store = leader.and_then(|id| world.process(id)?.server()).map(|leader| &leader.store);

@@ -9,9 +9,8 @@ use crate::message::Message;
 use crate::{Programs, Role};
 
 impl ReportsService<Self> for Programs {
-    /// What is in an outbox or a queue is delivered in the background.
     fn is_awaited(&self, message: &Message) -> bool {
-        !matches!(message, Message::DeliverQueued(..))
+        message.is_awaited()
     }
 
     /// Finds a row lock that a transaction can't give back.

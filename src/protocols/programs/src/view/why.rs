@@ -8,7 +8,7 @@ use model::view::CauseLink;
 use sim::{DropReason, EventId, EventKind as Kind, ProcessId, Span};
 
 use crate::language::{Name, TableStatement};
-use crate::message::{Failure, Message, Response, RowAccess};
+use crate::message::{Failure, Response, RowAccess};
 use crate::note::{RequestOrigin, RowVersion};
 use crate::{Invariant, Note, Programs, Timer};
 
@@ -31,9 +31,7 @@ impl ExplainCauses for Programs {
                 // No request waits for a machine that only works through a queue.
                 let is_awaited = |machine: ProcessId| {
                     let is_asked = |other: &Event| match &other.kind {
-                        Kind::Sent { to, message, .. } => {
-                            *to == machine && !matches!(message, Message::DeliverQueued(..))
-                        }
+                        Kind::Sent { to, message, .. } => *to == machine && message.is_awaited(),
                         _ => false,
                     };
                     !matches!(timer, Timer::RequestTimeout | Timer::OrderTimeout) || recent().any(is_asked)

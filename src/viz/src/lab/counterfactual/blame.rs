@@ -62,6 +62,15 @@ pub(in crate::lab) struct TroubleExcuse {
     pub(in crate::lab) bystanders: Vec<EventId>,
 }
 
+/// Whether an event happens in a baseline too.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Recurrence {
+    Same,
+    /// The protocol takes the same step with other machines, so the change may only have shuffled their parts.
+    WithOthers,
+    Never,
+}
+
 /// The last answer to each question that takes other runs.
 #[derive(Default)]
 pub(super) struct KnownAnswers {
@@ -118,7 +127,9 @@ impl LabState {
                 continue;
             };
             let wording = Wording::of(change, &actions, &service);
-            if !happens_anyway(event, invariant, change, &mut baseline.run) {
+            let recurrence = recurrence_of(event, invariant, change, &mut baseline.run);
+            let is_about_change = actions.iter().any(|action| action.text.shares_name_with(&event.text));
+            if recurrence == Recurrence::Never || (recurrence == Recurrence::WithOthers && is_about_change) {
                 let fails_anyway = fails_anyway(&mut baseline.run, event.at);
                 drop(baseline);
                 if change.is_repair() && event.kind.is_notable() && self.happens_without_any(event, invariant, &changes)
@@ -129,7 +140,7 @@ impl LabState {
                 }
                 break;
             }
-            if event.kind.is_notable() {
+            if recurrence == Recurrence::Same && event.kind.is_notable() {
                 attribution.excuses.push(Excuse { sentence: wording.excuse(), actions, is_repair: change.is_repair() });
             }
         }
@@ -139,7 +150,8 @@ impl LabState {
     /// Whether an event happens without the oldest of several changes and all that follow it.
     fn happens_without_any(&self, event: &EventView, invariant: Option<&str>, changes: &[Rc<Change>]) -> bool {
         let ([_, .., oldest], counterfactual) = (changes, self.counterfactual()) else { return false };
-        counterfactual.baseline_of(oldest).is_some_and(|mut it| happens_anyway(event, invariant, oldest, &mut it.run))
+        let baseline = counterfactual.baseline_of(oldest);
+        baseline.is_some_and(|mut it| recurrence_of(event, invariant, oldest, &mut it.run) == Recurrence::Same)
     }
 
     /// Says that the service would be in its present trouble without the reader's changes among some causes, if it would.
@@ -199,9 +211,9 @@ fn fails_anyway(baseline: &mut Run, at: Time) -> bool {
     baseline.service(Time::ZERO).facts.first().is_some_and(|fact| fact.seen.is_mostly_unserved())
 }
 
-/// Whether an event happens in a change's baseline too, sooner or later. What came before the change is in both runs,
-/// and doesn't count. If the event breaks an invariant, any other way of breaking that one does.
-fn happens_anyway(event: &EventView, invariant: Option<&str>, change: &Change, baseline: &mut Run) -> bool {
+/// Looks for an event in a change's baseline, sooner or later. What came before the change is in both runs, and
+/// doesn't count. If the event breaks an invariant, any other way of breaking that one does.
+fn recurrence_of(event: &EventView, invariant: Option<&str>, change: &Change, baseline: &mut Run) -> Recurrence {
     let is_notable = event.kind.is_notable();
     let (back, ahead) = match event.kind {
         // A repair may only have brought an answer that was a long time coming.
@@ -212,14 +224,25 @@ fn happens_anyway(event: &EventView, invariant: Option<&str>, change: &Change, b
     let (from, to): (Time, Time) = ((event.at - back).max(change.at), event.at + ahead);
     baseline.seek(baseline.simulated_until().max(to));
     let others = if is_notable { baseline.notable_events(from, to) } else { baseline.events(from, to) };
-    others.iter().filter(|other| other.kind == event.kind).any(|other| match invariant {
-        Some(_) => invariant_broken_by(other.id, baseline) == invariant,
-        None => other.process == event.process && other.text.is_like(&event.text),
-    })
+    let is_step = matches!(event.kind, EventKind::Commit | EventKind::RequestStep | EventKind::OtherProtocolStep);
+    let mut recurrence = Recurrence::Never;
+    for other in others.iter().filter(|other| other.kind == event.kind) {
+        let is_same = match invariant {
+            Some(_) => invariant_broken_by(other.id, baseline) == invariant,
+            None => other.process == event.process && other.text.is_like(&event.text),
+        };
+        if is_same {
+            return Recurrence::Same;
+        }
+        if is_step && other.text.is_like_but_for_names(&event.text) {
+            recurrence = Recurrence::WithOthers;
+        }
+    }
+    recurrence
 }
 
 /// Returns the invariant that an event is the violation of, if the cursor has passed it.
-fn invariant_broken_by(event: EventId, run: &Run) -> Option<&'static str> {
+pub(crate) fn invariant_broken_by(event: EventId, run: &Run) -> Option<&'static str> {
     let mut invariants = run.brief_view().invariants.into_iter();
     Some(invariants.find(|it| it.violation.as_ref().is_some_and(|violation| violation.event == event))?.name)
 }

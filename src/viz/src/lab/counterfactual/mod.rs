@@ -25,6 +25,8 @@ use sim::{Span, Time};
 use self::baseline::Baseline;
 pub use self::blame::Blame;
 use self::blame::KnownAnswers;
+#[cfg(test)]
+pub(crate) use self::blame::invariant_broken_by;
 pub(super) use self::blame::{Attribution, is_any_among};
 pub(crate) use self::change::{Change, have_same_actions};
 pub(crate) use self::difference::Difference;

@@ -48,15 +48,8 @@ impl Replays<'_> {
         (0..).zip(&self.fault_times).filter(|(_, at)| is_among(at)).map(|(nth, _)| 1 << nth).sum()
     }
 
-    /// Returns the faults behind an obstacle, and the earlier ones of a machine that it names.
     fn behind(&self, obstacle: &Obstacle) -> FaultSet {
-        let now = self.run.cursor_time();
-        let mut faults = self.run.faults_behind(obstacle, now);
-        if let Obstacle::Dependency(absence) = obstacle {
-            let events = self.run.notable_events(Time::ZERO, now).into_iter();
-            faults.extend(events.filter(|event| event.process == Some(absence.process)));
-        }
-        self.set_of(&faults)
+        self.set_of(&self.run.faults_behind(obstacle, self.run.cursor_time()))
     }
 
     fn replay(&self, faults: FaultSet) -> Run {
@@ -103,7 +96,7 @@ impl Replays<'_> {
 
 /// Returns what is wrong with the causes in a sentence and in its *Why?*. `since` is the time of the latest change.
 pub(super) fn wrong_causes(state: &LabState, effect: &Effect, since: Time) -> Vec<String> {
-    let lists = effect.explanation.iter().filter(|it| !it.steps.is_empty()).map(|it| state.short_answer(it.event));
+    let lists = effect.explanation.iter().filter(|it| it.steps.is_some()).map(|it| state.short_answer(it.event));
     // A conclusion says that it would have happened anyway.
     let listed: Vec<EventView> = lists.filter(|it| it.conclusion.is_none()).flat_map(|it| it.events).collect();
     state.with_run(|run| check(run, effect, &listed, since))

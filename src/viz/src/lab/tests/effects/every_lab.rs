@@ -18,8 +18,10 @@ use super::causes::wrong_causes;
 use super::probe::{Probe, false_outages, unrecorded_stops};
 use super::recount::Pair;
 use super::{effect, opened};
+use crate::lab::counterfactual::invariant_broken_by;
 use crate::lab::fixture::{course_labs, playground_labs};
 use crate::lab::offers::Offer;
+use crate::lab::service::Explanation;
 use crate::lab::state::LabState;
 use crate::lab::tests::begun;
 
@@ -237,8 +239,8 @@ impl Visit {
         self.check_names(&sentence);
         let explained = effect.explanation.as_ref().map(|explanation| explanation.event);
         match effect.explanation {
-            Some(explanation) if explanation.steps.is_empty() => self.check_why(explanation.event, since, &pair),
-            Some(explanation) => self.check_faults(&explanation.steps, &sentence),
+            Some(Explanation { steps: Some(steps), .. }) => self.check_faults(&steps, &sentence),
+            Some(explanation) => self.check_why(explanation.event, since, &pair),
             None => {}
         }
         if let Some(event) = self.state.event_to_explain(None).filter(|event| Some(*event) != explained) {
@@ -303,18 +305,18 @@ impl Visit {
             baseline.events(since, baseline.cursor_time())
         };
         // A promise that is broken either way isn't the reader's doing, whichever server breaks it.
-        let promise = self
-            .state
-            .with_run(|run| run.brief_view())
-            .invariants
-            .into_iter()
-            .find(|it| it.violation.as_ref().is_some_and(|violation| violation.event == id));
-        let is_broken_anyway = promise.is_some_and(|own| {
-            baseline.brief_view().invariants.iter().any(|it| it.name == own.name && it.violation.is_some())
+        let is_broken_anyway = self.state.with_run(|run| invariant_broken_by(id, run)).is_some_and(|name| {
+            baseline.brief_view().invariants.iter().any(|it| it.name == name && it.violation.is_some())
         });
-        let is_new = event.at > since
-            && !is_broken_anyway
-            && !others.iter().any(|other| letters(&other.text) == letters(&event.text));
+        // Nor is it which of the machines that the reader has left alone take a step of the protocol.
+        let latest = self.state.with_run(|run| run.reader_actions(since, event.at));
+        let is_of_bystanders = !matches!(event.kind, EventKind::ClientOp | EventKind::RoleChange)
+            && !latest.iter().any(|action| action.text.shares_name_with(&event.text));
+        let is_known = |other: &EventView| {
+            letters(&other.text) == letters(&event.text)
+                || (is_of_bystanders && other.text.is_like_but_for_names(&event.text))
+        };
+        let is_new = event.at > since && !is_broken_anyway && !others.iter().any(is_known);
         let actions = self.state.with_run(|run| run.reader_actions(Time::ZERO, event.at));
         let leads_back = answer.conclusion.is_some()
             || answer.events.iter().any(|step| actions.iter().any(|action| action.id == step.id));

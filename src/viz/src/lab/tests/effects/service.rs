@@ -401,7 +401,7 @@ fn a_long_stop_of_some_partitions_outweighs_a_short_one_of_all() {
 fn a_leader_that_no_client_will_reach_is_no_remedy() {
     assert_eq!(
         sentence_at(&with_crashes("on-a-majority", &[(200, "D"), (1_200, "D")]), 2_000),
-        "Writes have stopped: A is down, and the next leader will be out of reach."
+        "Writes have stopped: A is down, and these requests won't reach the next leader."
     );
 }
 
@@ -872,7 +872,7 @@ fn one_clients_certain_stop_doesnt_hide_the_failures_of_another() {
     let state = with_isolations("the-rename", &[(753, "A"), (3_011, "DB"), (4_270, "Plan")]);
     assert_eq!(
         sentence_at(&state, 5_652),
-        "Requests from the operator have stopped: Plan is cut off from the operator. Requests from a customer are in trouble too: DB is cut off from B. Meanwhile, A is cut off from DB, and A is cut off from a customer."
+        "Requests from the operator have stopped: Plan is cut off from the operator. The last 14 requests from a customer timed out: DB is cut off from B. Meanwhile, A is cut off from DB, and A is cut off from a customer."
     );
 }
 
@@ -1077,4 +1077,26 @@ fn a_machine_that_only_works_through_a_queue_isnt_blamed_for_a_request() {
     act(&state, 1_471, Action::Pause(server(&state, "DB").into()));
     let sentence = sentence_at(&state, 4_151);
     assert!(sentence.contains("were refused: DB is paused. Meanwhile, email is down."), "{sentence}");
+}
+
+#[test]
+fn another_clients_trouble_is_told_as_what_it_is() {
+    let state = lab_named("the-last-seat");
+    act(&state, 1_919, cut_from_client(&state, "Flight", 1));
+    act(&state, 2_388, Action::Crash(server(&state, "Flight").into()));
+    act(&state, 3_335, Action::HealAll);
+    assert_eq!(
+        sentence_at(&state, 6_720),
+        "Requests from Ben have stopped: Flight is down. The latest request from Ana was refused."
+    );
+}
+
+#[test]
+fn clients_that_fail_for_different_reasons_are_told_each() {
+    let state = lab_named("overwrite-it");
+    act(&state, 1_155, Action::Pause(server(&state, "C").into()));
+    assert_eq!(
+        sentence_at(&state, 2_101),
+        "Writes have stopped: the servers that Ana reaches can't form a quorum, and E is down."
+    );
 }

@@ -185,3 +185,21 @@ fn why_explains_each_of_the_outages_that_the_sentence_adds_up() {
     assert!(sentence_at(&state, 12_636).starts_with("Payouts stopped twice"));
     assert_eq!(why(&state)[..2], ["The lesson pauses A", "You cut Book off from everything else"]);
 }
+
+#[test]
+fn a_cut_isnt_blamed_for_a_machine_that_was_down_already() {
+    let state = with_crashes("the-purses", &[(576, "DB")]);
+    act(&state, 800, cut(&state, ["A", "DB"]));
+    assert_eq!(sentence_at(&state, 1_975), "A request has had no answer for 1.5 s: DB is down.");
+    assert_eq!(why(&state), ["You crash DB"]);
+}
+
+#[test]
+fn a_crash_isnt_blamed_for_which_node_a_stalled_one_suspects() {
+    let state = with_crashes("the-accuser", &[(8_660, "n17"), (10_715, "n28"), (13_107, "n31")]);
+    state.seek(ms(25_200));
+    let answer = state.short_answer(state.event_to_explain(None).unwrap());
+    let steps: Vec<String> = answer.events.iter().map(|event| state.tell(&event.text)).collect();
+    assert!(steps[0].starts_with("n25 stalls") && steps[1].starts_with("n25 suspects"), "{steps:?}");
+    assert_eq!(answer.conclusion, None);
+}
