@@ -12,6 +12,7 @@ use super::reader::{act, crash, cut, cut_from_client, playground, slow, why, wit
 use super::{effect, lab_named, lab_numbered, opened};
 use crate::figure::status::render_full_status_line;
 use crate::lab::comparison_targets::ComparisonTarget;
+use crate::lab::counterfactual::Difference;
 use crate::lab::fixture::{course_labs, playground_labs};
 use crate::lab::service::ServiceReport;
 use crate::lab::state::LabState;
@@ -249,6 +250,28 @@ fn compare_has_the_same_measures_on_both_sides() {
             ]
         ]
     );
+}
+
+#[test]
+fn compare_doesnt_begin_a_sentence_with_an_authors_label() {
+    let state = with_crashes("twice", &[(300, "D")]);
+    state.seek(ms(2_000));
+    for summary in summaries(&state) {
+        assert!(summary.contains(". So far, "), "{summary}");
+    }
+}
+
+#[test]
+fn a_repair_isnt_said_to_stop_the_writes_while_the_other_run_may_be_about_to_stop_too() {
+    let state = with_isolations("two-at-once", &[(900, "B")]);
+    state.seek(ms(2_100));
+    state.reconnect(server(&state, "B"));
+    state.seek(ms(2_880));
+    let stopped_at = effect(&state).unwrap().report.news.fact.since.unwrap();
+    state.seek(stopped_at + Span::from_millis(1));
+    let effect = effect(&state).unwrap();
+    assert!(effect.report.is_troubled());
+    assert!(!matches!(effect.difference, Some(Difference::Undisturbed(_))), "{:?}", effect.difference);
 }
 
 #[test]
