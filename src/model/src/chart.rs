@@ -15,6 +15,15 @@ pub const METRICS_WINDOW: Span = Span::from_millis(100);
 /// The number of windows that a current figure is averaged over.
 pub const MOVING_AVERAGE_WINDOWS: usize = 20;
 
+/// Returns by how much the waiting requests have grown in some period, or 0 if that may be chance. Their number is about
+/// Poisson-distributed, so it takes three standard deviations of a difference.
+#[inline]
+pub fn backlog_growth(begun: u32, ended: u32, waiting: u32) -> u32 {
+    let growth = begun.saturating_sub(ended);
+    let before = u64::from(waiting.saturating_sub(growth));
+    if u64::from(growth).pow(2) > 18 * (before + 2) { growth } else { 0 }
+}
+
 /// The counts of every completed window since the start of the run.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Metrics {

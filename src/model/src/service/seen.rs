@@ -4,7 +4,7 @@ use litemap::LiteMap;
 use sim::{ProcessId, Span, Time};
 
 use super::access::Subject;
-use crate::chart::{METRICS_WINDOW, MOVING_AVERAGE_WINDOWS, WindowCounts};
+use crate::chart::{METRICS_WINDOW, MOVING_AVERAGE_WINDOWS, WindowCounts, backlog_growth};
 use crate::op::{Op, OpRecord, Outcome};
 use crate::view::service::{Operation, Outage, Seen};
 
@@ -185,12 +185,10 @@ pub(crate) fn are_only_early_timeouts(windows: &[WindowCounts], later_count: usi
     latest.all(|(age, window)| failures_in(window) == if age < later_count { 0 } else { window.timed_out })
 }
 
-/// Returns by how much the waiting requests have grown, if that is a twentieth of those begun and beyond chance. Their
-/// number is about Poisson-distributed, so that takes three standard deviations of a difference.
+/// Returns by how much the waiting requests have grown, if that is a twentieth of those begun and beyond chance.
 fn pile_up(begun: u32, ended: u32, waiting: u32) -> u32 {
-    let growth = begun.saturating_sub(ended);
-    let (before, wide) = (u64::from(waiting.saturating_sub(growth)), u64::from(growth));
-    if wide * 20 >= begun.into() && wide * wide > 18 * (before + 2) { growth } else { 0 }
+    let growth = backlog_growth(begun, ended, waiting);
+    if u64::from(growth) * 20 >= begun.into() { growth } else { 0 }
 }
 
 /// Finds the times in which every request failed, from the start of the first to the start of the next success.

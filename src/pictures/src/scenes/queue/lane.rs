@@ -7,6 +7,7 @@ use model::words::{self, say};
 use super::layout::{Column, Detail, Station, cache_line};
 use super::marks::{FAULT_HUE, FIRST_HUE};
 use super::streams::{detour_path, draw_bed, draw_procession};
+use super::tiers::can_reach;
 use super::{Tube, abandoned_count, draw_bounce, number, percent};
 use crate::canvas::{Anchor, Label, Priority, Rect, TextStyle, Wording, point};
 use crate::number::write_path_command;
@@ -177,7 +178,14 @@ pub(super) fn draw_cache(canvas: &mut SceneCanvas<'_>, station: &Station<'_>, ne
         );
     }
     let (in_time, late) = (next.tier.rates[Flow::InTime], next.tier.rates[Flow::Late]);
-    let Some(source) = next.stations.first().filter(|_| in_time + late > 0).map(|it| it.machine) else { return };
+    // The rates are averages, which outlast a fault.
+    let can_answer = |source: &&Station<'_>| {
+        canvas.server_status(source.server.id) == Status::Up
+            && can_reach(canvas, source.server.id, &[station.server.id])
+            && can_reach(canvas, station.server.id, &[source.server.id])
+    };
+    let source = next.stations.iter().find(can_answer).filter(|_| in_time + late > 0);
+    let Some(source) = source.map(|it| it.machine) else { return };
     let (from, mut d) = (point(source.centre().x, source.bottom), String::new());
     let end = point(gauge.right + if late > in_time { 20.0 } else { 8.0 }, y);
     write_path_command(&mut d, 'M', &[from.x, from.y]);

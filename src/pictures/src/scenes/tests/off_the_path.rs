@@ -61,12 +61,9 @@ fn a_learner_that_the_next_leader_lacks_loses_its_seat() {
 #[test]
 fn a_repair_that_leaves_a_voter_cut_off_heals_only_one_cut() {
     let state = membership_lab("the-typo");
-    act(&state, 600, Action::Isolate(B.into()));
-    act(&state, 700, Action::Isolate(C.into()));
-    let client = state.snapshot().view.clients[0].id;
-    for other in [A, D, client] {
-        act(&state, 800, Action::Heal { from: B.into(), to: other.into(), both_ways: true });
-    }
+    act(&state, 600, Action::Isolate(C.into()));
+    act(&state, 700, Action::Cut { from: A.into(), to: B.into(), both_ways: true });
+    act(&state, 800, Action::Heal { from: A.into(), to: B.into(), both_ways: true });
     let text = words(&state, 900);
     assert!(text.contains("|one cut healed|"), "{text}");
 }

@@ -196,6 +196,18 @@ fn nothing_is_answered_from_the_moment_that_the_whole_first_tier_stops() {
 }
 
 #[test]
+fn a_cache_that_has_lost_its_database_isnt_filled_and_doesnt_answer_everything() {
+    for fault in [Action::Isolate, Action::Pause] {
+        let state = lab("a-cold-cache", &[]);
+        assert_says(&state, 3_500, &["|100%|", "answers fill the cache"]);
+        assert!(state.apply_action(fault(ProcessId(1).into())));
+        let percent = view_at(&state, 4_500).percent_answered.unwrap();
+        assert!((90..=96).contains(&percent), "{percent}%");
+        assert!(!words(&state, 4_500).contains("answers fill"));
+    }
+}
+
+#[test]
 fn an_outage_shows_before_its_first_timeout() {
     for (tiers, failed_count, expected) in [(&[3][..], 3, 0..=0), (&[16, 3], 3, 0..=0), (&[4], 1, 50..=95)] {
         for fault in [Action::Crash, Action::Pause, Action::Isolate] {

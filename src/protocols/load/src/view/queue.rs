@@ -1,6 +1,6 @@
 //! The scene of queues and workers.
 
-use model::chart::{LatencyHistogram, MOVING_AVERAGE_WINDOWS, WindowCounts};
+use model::chart::{LatencyHistogram, MOVING_AVERAGE_WINDOWS, WindowCounts, backlog_growth};
 use model::view::scene::queue::{Flow, QueueingView, Request, ServerView, TierCapacity, TierView};
 use sim::{ProcessId, Protocol as _, Span, Time, Timeline, World};
 
@@ -26,13 +26,16 @@ struct Moment<'a> {
     /// The number of windows that have ended, and of those that count as recent.
     windows: usize,
     recent: usize,
+    latest_fault_at: Option<Time>,
 }
 
 pub(super) fn view(timeline: &Timeline<Load>) -> QueueingView {
     let (load, world) = (timeline.protocol(), timeline.world());
     let meters = world.monitor().meters_at(world.now());
     let windows = meters.windows().len();
-    let run = Moment { load, world, meters, windows, recent: windows.min(MOVING_AVERAGE_WINDOWS) };
+    let latest_fault = timeline.script().iter().rfind(|it| it.at <= world.now() && it.action.is_fault());
+    let (recent, latest_fault_at) = (windows.min(MOVING_AVERAGE_WINDOWS), latest_fault.map(|it| it.at));
+    let run = Moment { load, world, meters, windows, recent, latest_fault_at };
     let tiers: Vec<TierView> = (0..load.config.tiers.len()).map(|index| run.tier(index)).collect();
     let bottleneck = bottleneck(&tiers);
     let step = windows.div_ceil(SAMPLES_MAX).next_power_of_two();
@@ -92,14 +95,29 @@ impl Moment<'_> {
         self.meters.windows().iter_from(self.windows - self.recent).map(count).sum()
     }
 
-    fn is_first_tier_stopped(&self) -> bool {
-        self.load.config.tiers[0].nodes.iter().all(|&id| self.world.process(id).is_none() || self.world.is_paused(id))
+    fn is_stopped(&self, id: ProcessId) -> bool {
+        self.world.process(id).is_none() || self.world.is_paused(id)
+    }
+
+    /// Returns how many more requests are waiting than at the latest fault, while a cut or a stopped server may hold them.
+    fn stuck_requests(&self) -> u32 {
+        let has_fault =
+            !self.world.cuts().is_empty() || (0..self.load.process_count()).any(|id| self.is_stopped(ProcessId(id)));
+        let Some(fault_at) = self.latest_fault_at.filter(|_| has_fault) else { return 0 };
+        let first = (fault_at.0.div_ceil(span_of(1).0) as usize).clamp(self.windows - self.recent, self.windows);
+        let (mut begun, mut ended, mut waiting) = (0, 0, 0);
+        for window in self.meters.windows().iter_from(first) {
+            begun += window.requests_started;
+            ended += window.answered_in_time + window.answered_late + window.refused_or_failed + window.timed_out;
+            waiting = window.in_flight_at_end;
+        }
+        backlog_growth(begun, ended, waiting)
     }
 
     /// Returns the share of recent requests that were answered in time, or 0 while no server can take a request.
-    /// Overdue requests count as unanswered, so that an outage shows before its first timeout.
+    /// Overdue and stuck requests count as unanswered, so that an outage shows before its first timeout.
     fn percent_answered(&self) -> Option<u32> {
-        if self.is_first_tier_stopped() {
+        if self.load.config.tiers[0].nodes.iter().all(|id| self.is_stopped(*id)) {
             return Some(0);
         }
         let answered = self.recent_sum(|it| it.answered_in_time);
@@ -116,7 +134,8 @@ impl Moment<'_> {
             return Some(0);
         }
         let due = due_since(0);
-        let percent = 100 * answered / if due >= ended + OVERDUE_MIN { due } else { ended };
+        let all = if due >= ended + OVERDUE_MIN { due } else { ended + self.stuck_requests() };
+        let percent = 100 * answered / all;
         // A failure counts at once, although its window hasn't ended.
         let open_window = Time::ZERO + span_of(self.windows);
         let has_just_failed = self.meters.flows.outages.last().is_some_and(|(_, last)| *last >= open_window);

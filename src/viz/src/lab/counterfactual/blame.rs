@@ -176,8 +176,8 @@ impl LabState {
             let actions = self.with_run(|run| change.events(run));
             let mut baseline = is_any_among(&actions, causes).then(|| counterfactual.baseline_of(change))??;
             baseline.run.seek(now);
-            let usual = ServiceReport::of(&baseline.run, change.at)?.news;
-            let trouble = SharedTrouble::of(news, &usual)?;
+            let report = ServiceReport::of(&baseline.run, change.at)?;
+            let (trouble, usual) = (SharedTrouble::of(news, &report)?, report.news);
             let wording = match later_count {
                 0 => Wording::of(change, &actions, &service),
                 _ if later_count + 1 == changes.len() => Wording::of_all_changes(&service),

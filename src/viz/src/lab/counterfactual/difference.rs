@@ -252,7 +252,7 @@ impl<'a> Runs<'a> {
     /// Nobody takes a repair for the cause of an outage.
     fn shared_trouble(&self) -> Option<Difference> {
         let baseline = self.baseline_report.as_ref().filter(|_| !self.change.is_repair())?;
-        SharedTrouble::of(&self.report.news, &baseline.news).map(Difference::NoBetter)
+        SharedTrouble::of(&self.report.news, baseline).map(Difference::NoBetter)
     }
 
     /// Compares the states that are forecasts. For the others, the counts of requests say more.

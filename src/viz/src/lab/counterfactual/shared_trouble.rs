@@ -3,6 +3,8 @@
 use model::view::service::{Operation, ServiceNews, ServiceState, Whole};
 use sim::ProcessId;
 
+use crate::lab::service::ServiceReport;
+
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct SharedTrouble {
     pub(crate) operation: Operation,
@@ -45,11 +47,18 @@ fn is_as_degraded(own: ServiceState, baseline: ServiceState) -> bool {
 
 impl SharedTrouble {
     /// Returns `None` unless the baseline leaves the same people unserved.
-    pub(super) fn of(own: &ServiceNews, baseline: &ServiceNews) -> Option<Self> {
+    pub(super) fn of(own: &ServiceNews, report: &ServiceReport) -> Option<Self> {
+        let baseline = &report.news;
         let degraded = || is_as_degraded(own.fact.state, baseline.fact.state).then_some(Plight::Degraded);
         let (plight, operation) = (Plight::of(own).and(Plight::of(baseline)).or_else(degraded)?, own.fact.operation);
-        let hits_the_same = baseline.affected.is_empty()
-            || (!own.affected.is_empty() && own.affected.iter().all(|client| baseline.affected.contains(client)));
+        // Counts of everyone's requests may have no failure of this client.
+        let is_hit = |client: &ProcessId| match baseline.affected[..] {
+            [] if baseline.fact.is_forecast() => true,
+            [] => report.service.facts.iter().any(|fact| fact.client == Some(*client) && fact.is_troubled()),
+            _ => baseline.affected.contains(client),
+        };
+        let hits_the_same =
+            if own.affected.is_empty() { baseline.affected.is_empty() } else { own.affected.iter().all(is_hit) };
         (hits_the_same && operation == baseline.fact.operation).then(|| Self {
             operation,
             clients: own.affected.clone(),

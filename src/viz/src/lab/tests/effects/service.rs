@@ -1123,3 +1123,11 @@ fn clients_that_fail_for_different_reasons_are_told_each() {
         "Writes have stopped: the servers that Ana reaches can't form a quorum, and E is down."
     );
 }
+
+#[test]
+fn the_failures_of_other_clients_dont_excuse_one_clients_stop() {
+    let state = with_crashes("the-rename", &[(1_000, "Plan")]);
+    let sentence = sentence_at(&state, 6_000);
+    assert!(sentence.starts_with("Requests from the operator have stopped"), "{sentence}");
+    assert!(!sentence.contains("even without") && !why(&state).concat().contains("even without"), "{sentence}");
+}
