@@ -1,7 +1,7 @@
 //! Checks the causes that a lab gives for its trouble, by playing the run again with only some of its faults.
 
 use model::scenario::SETUP_ENDS_AT;
-use model::view::service::{Obstacle, Service, ServiceFact, ServiceState, Support};
+use model::view::service::{Absence, Obstacle, Service, ServiceFact, ServiceState, Support, Trouble};
 use model::view::{EventKind, EventView};
 use registry::Run;
 use sim::{Action, ProcessId, Span, Time};
@@ -13,8 +13,8 @@ use crate::lab::state::LabState;
 const FAULTS_MAX: usize = 6;
 /// Under random load, a smaller share of failures may be chance, in percent.
 const NOTICEABLE_HARM: u32 = 10;
-/// A fault may take this long to show, if no other has prepared the ground.
-const ONSET: Span = Span::from_secs(3);
+/// The times that a fault may take to show, if no other has prepared the ground. A failover can end its harm again.
+const ONSETS: [Span; 3] = [Span::ZERO, Span::from_millis(300), Span::from_secs(3)];
 
 /// Some of a run's faults. Bit `n` stands for its `n`th.
 type FaultSet = u32;
@@ -48,8 +48,16 @@ impl Replays<'_> {
         (0..).zip(&self.fault_times).filter(|(_, at)| is_among(at)).map(|(nth, _)| 1 << nth).sum()
     }
 
+    /// Returns the faults behind an obstacle. A machine that was paused until it crashed has been absent since the pause.
     fn behind(&self, obstacle: &Obstacle) -> FaultSet {
-        self.set_of(&self.run.faults_behind(obstacle, self.run.cursor_time()))
+        let mut faults = self.run.faults_behind(obstacle, self.run.cursor_time());
+        if let (Obstacle::Dependency(absence @ Absence { trouble: Trouble::Down, .. }), Some(crash)) =
+            (obstacle, faults.first())
+        {
+            let paused = Obstacle::Dependency(Absence { trouble: Trouble::Paused, ..*absence });
+            faults.extend(self.run.faults_behind(&paused, crash.at - Span(1)));
+        }
+        self.set_of(&faults)
     }
 
     fn replay(&self, faults: FaultSet) -> Run {
@@ -70,19 +78,20 @@ impl Replays<'_> {
         facts.map(harm_of).sum::<u32>() / news.affected.len().max(1) as u32
     }
 
-    /// Returns the harm now, and a little later.
-    fn harms_with(&self, faults: FaultSet) -> [u32; 2] {
+    /// Returns the harm after each of the onsets.
+    fn harms_with(&self, faults: FaultSet) -> [u32; ONSETS.len()] {
         let mut run = self.replay(faults);
-        let now = self.harm_in(&run.service(self.since));
-        run.seek(run.cursor_time() + ONSET);
-        [now, self.harm_in(&run.service(self.since))]
+        ONSETS.map(|onset| {
+            run.seek(self.run.cursor_time() + onset);
+            self.harm_in(&run.service(self.since))
+        })
     }
 
     /// Whether some faults make things worse, alone or together with any others.
     fn can_harm(&self, faults: FaultSet) -> bool {
         (0..=self.all()).filter(|others| others & faults == 0).any(|others| {
             let (with, without) = (self.harms_with(others | faults), self.harms_with(others));
-            with[0] > without[0] || with[1] > without[1]
+            with.iter().zip(&without).any(|(with, without)| with > without)
         })
     }
 
@@ -96,6 +105,8 @@ impl Replays<'_> {
 
 /// Returns what is wrong with the causes in a sentence and in its *Why?*. `since` is the time of the latest change.
 pub(super) fn wrong_causes(state: &LabState, effect: &Effect, since: Time) -> Vec<String> {
+    // As the button does. The first page's lab plays by itself.
+    state.pause();
     let lists = effect.explanation.iter().filter(|it| it.steps.is_some()).map(|it| state.short_answer(it.event));
     // A conclusion says that it would have happened anyway.
     let listed: Vec<EventView> = lists.filter(|it| it.conclusion.is_none()).flat_map(|it| it.events).collect();
