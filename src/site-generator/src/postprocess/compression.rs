@@ -22,6 +22,9 @@ const MIN_FILE_BYTES: usize = 256;
 /// Below this quality, Brotli only has fixed context maps, which are made for text.
 const MIN_CONTEXT_MODELLING_QUALITY: i32 = 10;
 
+/// A block of this size holds the whole main module, which then compresses a little better.
+const WASM_BLOCK_BITS: i32 = 19;
+
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Effort {
     /// Takes minutes. For the stock site.
@@ -95,14 +98,14 @@ fn compress_file(path: &Path, effort: Effort, is_frame: bool, cache: &DiskCache)
 }
 
 fn brotli_params(path: &Path, quality: i32, size_hint: usize) -> BrotliEncoderParams {
-    let mode = if files::has_extension(path, "wasm") && quality >= MIN_CONTEXT_MODELLING_QUALITY {
-        // The high bits of an opcode predict the next byte, which saves about 1.5%.
-        BrotliEncoderMode::BROTLI_FORCE_MSB_PRIOR
-    } else {
-        // Font mode also saves a few bytes on files that aren't fonts.
-        BrotliEncoderMode::BROTLI_MODE_FONT
-    };
-    BrotliEncoderParams { quality, lgwin: 24, mode, size_hint, ..Default::default() }
+    // Font mode also saves a few bytes on files that aren't fonts.
+    let mode = BrotliEncoderMode::BROTLI_MODE_FONT;
+    let usual = BrotliEncoderParams { quality, lgwin: 24, mode, size_hint, ..Default::default() };
+    if !files::has_extension(path, "wasm") || quality < MIN_CONTEXT_MODELLING_QUALITY {
+        return usual;
+    }
+    // The high bits of an opcode predict the next byte, which saves about 1.5%.
+    BrotliEncoderParams { mode: BrotliEncoderMode::BROTLI_FORCE_MSB_PRIOR, lgblock: WASM_BLOCK_BITS, ..usual }
 }
 
 fn gzip(content: &[u8], level: Compression) -> Vec<u8> {
