@@ -145,7 +145,10 @@ impl ServiceWording {
     pub(super) fn reason(&self, obstacle: &Obstacle, also_absent: &[Absence]) -> Sentence {
         match obstacle.absences() {
             _ if also_absent.is_empty() => self.obstacle(obstacle),
-            named @ [_, ..] => self.absences(&[named, also_absent].concat()),
+            named @ [_, ..] => {
+                let absences = [named, also_absent];
+                self.absences(&absences.concat())
+            }
             _ => joined([self.obstacle(obstacle)].into_iter().chain(self.absence_clauses(also_absent)), CLAUSES),
         }
     }

@@ -6,8 +6,7 @@ use model::words::{self, say};
 
 use super::layout::{Column, Detail, Station, cache_line};
 use super::marks::{FAULT_HUE, FIRST_HUE};
-use super::streams::{detour_path, draw_bed, draw_procession};
-use super::tiers::can_reach;
+use super::streams::{can_reach, detour_path, draw_bed, draw_procession};
 use super::{Tube, abandoned_count, draw_bounce, number, percent};
 use crate::canvas::{Anchor, Label, Priority, Rect, TextStyle, Wording, point};
 use crate::number::write_path_command;

@@ -8,7 +8,7 @@ use sim::ProcessId;
 use super::layout::CLIENTS_WIDTH;
 use super::marks::{FIRST_HUE, REPEAT_HUE, explain};
 use super::names::{server_names, shared_prefix};
-use super::streams::draw_bed;
+use super::streams::{can_reach, draw_bed};
 use super::tiers::{self, CLIENT_PITCH};
 use super::{breaker, collapse_note, number, percent, waiting_count};
 use crate::canvas::{Anchor, Label, Point, Priority, Rect, TextStyle, Wording, line_path, point};
@@ -183,7 +183,7 @@ fn draw_calls(canvas: &mut SceneCanvas<'_>, callers: &TierView, tier: &TierView,
         let (from, to) = (point(x, gap.top), point(x, gap.bottom));
         canvas.reserve(Rect::between(from, to).inflate(5.0, 0.0));
         route_links(canvas, caller.id, tier, from, to);
-        if !tiers::can_reach(canvas, caller.id, &server_ids(tier)) {
+        if !can_reach(canvas, caller.id, &server_ids(tier)) {
             continue;
         }
         let is_calling = sent > 0
@@ -205,8 +205,7 @@ fn draw_calls(canvas: &mut SceneCanvas<'_>, callers: &TierView, tier: &TierView,
 
 /// Routes a caller's links as one. If only some are cut, each of those gets a route of its own, so that it shows.
 fn route_links(canvas: &mut SceneCanvas<'_>, caller: ProcessId, tier: &TierView, from: Point, to: Point) {
-    let is_whole =
-        |id: &ProcessId| tiers::can_reach(canvas, caller, &[*id]) && tiers::can_reach(canvas, *id, &[caller]);
+    let is_whole = |id: &ProcessId| can_reach(canvas, caller, &[*id]) && can_reach(canvas, *id, &[caller]);
     let (whole, cut): (Vec<_>, Vec<_>) = server_ids(tier).into_iter().partition(is_whole);
     let (callees, separate) = if whole.is_empty() { (cut, Vec::new()) } else { (whole, cut) };
     canvas.arrangement.routes.push(Route { caller, callees, from, to, bend: Point::default() });

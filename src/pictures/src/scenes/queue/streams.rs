@@ -3,6 +3,7 @@
 use maud::html;
 use model::view::scene::queue::{Flow, Request, TierView, Traffic};
 use model::words::{count, say};
+use sim::ProcessId;
 
 use super::breaker;
 use super::marks::{FAULT_HUE, FIRST_HUE, Marks, REPEAT_HUE, scatter};
@@ -155,4 +156,12 @@ fn draw_tokens(canvas: &mut SceneCanvas<'_>, at: Point, (left, most): (u32, u32)
         d.push_str("v6");
     }
     canvas.path("stop t2", &d);
+}
+
+/// Whether a process's messages get through to any of some others.
+pub(super) fn can_reach(canvas: &SceneCanvas<'_>, from: ProcessId, to: &[ProcessId]) -> bool {
+    canvas.view.links.iter().any(|link| {
+        (link.a == from && !link.a_to_b_cut && to.contains(&link.b))
+            || (link.b == from && !link.b_to_a_cut && to.contains(&link.a))
+    })
 }

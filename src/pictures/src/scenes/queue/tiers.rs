@@ -8,7 +8,7 @@ use sim::ProcessId;
 use super::breaker::{self, SWITCH_WIDTH};
 use super::layout::{CLIENTS_WIDTH, Column, Detail, OUTLET, Station, columns, margins, row_count, without_margins};
 use super::marks::explain;
-use super::streams::{Channel, draw_retry_loop};
+use super::streams::{Channel, can_reach, draw_retry_loop};
 use super::{abandoned_count, collapse_note, lane, number, rows, waiting_count};
 use crate::canvas::{Anchor, Label, Point, Priority, Rect, TextStyle, line_path, point};
 use crate::layout::{ProcessArea, Route};
@@ -178,14 +178,6 @@ pub(super) fn draw_inlet(
         Channel { from: joint, to, width }.draw(canvas, rates, [Flow::First, Flow::Retry, Flow::Hedge]);
         canvas.avoid_line(joint, to);
     }
-}
-
-/// Whether a process's messages get through to any of some others.
-pub(super) fn can_reach(canvas: &SceneCanvas<'_>, from: ProcessId, to: &[ProcessId]) -> bool {
-    canvas.view.links.iter().any(|link| {
-        (link.a == from && !link.a_to_b_cut && to.contains(&link.b))
-            || (link.b == from && !link.b_to_a_cut && to.contains(&link.a))
-    })
 }
 
 fn draw_outlet(canvas: &mut SceneCanvas<'_>, station: &Station<'_>, length: f32, width: f32) {
