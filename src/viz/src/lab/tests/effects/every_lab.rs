@@ -310,8 +310,8 @@ impl Visit {
         });
         // Nor is it which of the machines that the reader has left alone take a step of the protocol.
         let latest = self.state.with_run(|run| run.reader_actions(since, event.at));
-        let is_of_bystanders = !matches!(event.kind, EventKind::ClientOp | EventKind::RoleChange)
-            && !latest.iter().any(|action| action.text.shares_name_with(&event.text));
+        let is_step = matches!(event.kind, EventKind::Commit | EventKind::RequestStep | EventKind::OtherProtocolStep);
+        let is_of_bystanders = is_step && !latest.iter().any(|action| action.text.shares_name_with(&event.text));
         let is_known = |other: &EventView| {
             letters(&other.text) == letters(&event.text)
                 || (is_of_bystanders && other.text.is_like_but_for_names(&event.text))
