@@ -59,6 +59,13 @@ pub struct WindowCounts {
     pub latency_buckets: Vec<(u16, u32)>,
 }
 
+impl WindowCounts {
+    /// Returns the requests that ended without an answer in time.
+    pub const fn failed(&self) -> u32 {
+        self.answered_late + self.refused_or_failed + self.timed_out
+    }
+}
+
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct NodeMetrics {
     pub id: ProcessId,

@@ -60,6 +60,11 @@ pub trait ReportsService<P: Protocol> {
         Span::ZERO
     }
 
+    /// Returns whether a request that began before some time is still waiting, if requests are a load.
+    fn has_load_from_before(&self, _time: Time, _world: &World<P>) -> bool {
+        false
+    }
+
     /// Returns whether a client would accept a server's answer.
     fn is_trusted_by(&self, _server: ProcessId, _client: ProcessId, _world: &World<P>) -> bool {
         true

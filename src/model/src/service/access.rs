@@ -162,7 +162,7 @@ impl Access {
             .min_by_key(|(supply, (obstacle, _))| (supply.keys.is_empty(), obstacle.absences().is_empty()))
             .map(|(_, (obstacle, _))| obstacle.clone());
         let mut also_absent: Vec<Absence> = Vec::new();
-        let named = obstacle.as_ref().map_or(&[][..], Obstacle::absences);
+        let named = obstacle.as_ref().map_or_default(Obstacle::absences);
         for (_, (other, _)) in blocked() {
             for absence in other.absences() {
                 if !named.contains(absence) && !also_absent.contains(absence) {

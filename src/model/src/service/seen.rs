@@ -134,10 +134,6 @@ fn count_latest(failures: &[bool]) -> usize {
     }
 }
 
-const fn failures_in(window: &WindowCounts) -> u32 {
-    window.refused_or_failed + window.timed_out + window.answered_late
-}
-
 /// Returns how many of the last windows count as the latest: two seconds of them, or fewer if all requests have fared
 /// alike since a turn. An average over both sides of that would pass for a share that is still failing, or still served.
 fn count_latest_windows(windows: &[WindowCounts]) -> usize {
@@ -152,8 +148,8 @@ fn count_latest_windows(windows: &[WindowCounts]) -> usize {
         (streak.len() >= CONCLUSIVE_WINDOWS && expected >= CONCLUSIVE_STREAK as u64).then_some(streak.len())
     };
     let successes_in = |window: &WindowCounts| window.answered_in_time;
-    streak_without(failures_in, successes_in)
-        .or_else(|| streak_without(successes_in, failures_in))
+    streak_without(WindowCounts::failed, successes_in)
+        .or_else(|| streak_without(successes_in, WindowCounts::failed))
         .unwrap_or(latest.len())
 }
 
@@ -166,7 +162,7 @@ pub(crate) fn of_windows(windows: &[WindowCounts]) -> Seen {
         succeeded: sum(|window| window.answered_in_time),
         refused: sum(|window| window.refused_or_failed),
         timed_out: sum(|window| window.timed_out + window.answered_late),
-        earlier_failures: earlier.iter().map(failures_in).sum(),
+        earlier_failures: earlier.iter().map(WindowCounts::failed).sum(),
         period: Some(period),
         waiting: latest.last().map_or(0, |window| window.in_flight_at_end),
         has_pending: latest.last().is_none_or(|window| window.in_flight_at_end > 0),
@@ -182,7 +178,7 @@ pub(crate) fn of_windows(windows: &[WindowCounts]) -> Seen {
 /// Whether all of the latest failures are timeouts, and none of them is in the last `later_count` windows.
 pub(crate) fn are_only_early_timeouts(windows: &[WindowCounts], later_count: usize) -> bool {
     let mut latest = windows.iter().rev().take(count_latest_windows(windows)).enumerate();
-    latest.all(|(age, window)| failures_in(window) == if age < later_count { 0 } else { window.timed_out })
+    latest.all(|(age, window)| window.failed() == if age < later_count { 0 } else { window.timed_out })
 }
 
 /// Returns by how much the waiting requests have grown, if that is a twentieth of those begun and beyond chance.
@@ -206,7 +202,7 @@ pub(crate) fn outages_of_requests(history: &[OpRecord], operation: Operation, no
 /// The same under load, for the windows since the start.
 pub(crate) fn outages_of_windows(windows: &[WindowCounts]) -> Vec<Outage> {
     let sample = |(nth, window): (u64, &WindowCounts)| {
-        (Time(nth * METRICS_WINDOW.0), (window.answered_in_time == 0).then(|| failures_in(window)))
+        (Time(nth * METRICS_WINDOW.0), (window.answered_in_time == 0).then(|| window.failed()))
     };
     outages_of(&mut (0..).zip(windows).map(sample), Operation::Requests)
 }

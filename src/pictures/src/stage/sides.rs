@@ -103,7 +103,7 @@ fn words_along_cut(pic: &Picture, side: &Side) -> (Vec<(String, String)>, bool) 
     };
     let unit = if nodes.iter().all(is_replica) { "" } else { &pic.voice().label(&say!(" [replicas]")) };
     let logs = nodes.iter().filter(counts);
-    let up = logs.clone().filter(|node| node.status != Status::Down && side.members.contains(&node.id)).count();
+    let up = logs.clone().filter(|node| node.status == Status::Up && side.members.contains(&node.id)).count();
     // Where servers hold values, what a side can do depends on the operation, and on reaching the server that decides.
     let decider = pic.snapshot.leader().filter(|_| pic.replicas.as_ref().is_some_and(ReplicaScene::has_values));
     if let Some(decider) = decider {
@@ -154,14 +154,14 @@ fn availability<'a>(pic: &'a Picture, side: &Side) -> Option<&'a PartitionAvaila
 }
 
 fn running_count(pic: &Picture, side: &Side) -> usize {
-    side.members.iter().filter(|id| pic.snapshot.node(**id).is_some_and(|node| node.status != Status::Down)).count()
+    side.members.iter().filter(|id| pic.snapshot.node(**id).is_some_and(|node| node.status == Status::Up)).count()
 }
 
 /// Counts a side's running servers. Learners and spare servers are left out.
 fn voter_count_text(pic: &Picture, side: &Side) -> String {
     let nodes = &pic.snapshot.view.nodes;
     let voters = || nodes.iter().filter(|node| pic.snapshot.is_voter(node.id));
-    let up = voters().filter(|node| node.status != Status::Down && side.members.contains(&node.id)).count();
+    let up = voters().filter(|node| node.status == Status::Up && side.members.contains(&node.id)).count();
     let all = voters().count();
     format!("{up} of {all}{}", if all < nodes.len() { " voters" } else { "" })
 }
@@ -192,8 +192,10 @@ fn abilities(pic: &Picture, side: &Side) -> &'static [&'static str] {
 fn side_status(pic: &Picture, side: &Side) -> (&'static [&'static str], bool) {
     let view = &pic.snapshot.view;
     let servers = || side.members.iter().filter_map(|id| pic.snapshot.node(*id));
-    let is_quorum =
-        pic.snapshot.is_quorum(servers().filter(|node| node.status != Status::Down).map(|node| node.id).collect());
+    let is_quorum_of = |counts: fn(Status) -> bool| {
+        pic.snapshot.is_quorum(servers().filter(|node| counts(node.status)).map(|node| node.id).collect())
+    };
+    let is_quorum = is_quorum_of(|status| status == Status::Up);
     let known = availability(pic, side);
     let can_commit = known.map(|side| side.server_able_to_commit.is_some());
     if view.epoch_word.is_empty() {
@@ -215,10 +217,9 @@ fn side_status(pic: &Picture, side: &Side) -> (&'static [&'static str], bool) {
             (&["can elect", "cannot commit yet"], true)
         }
         (true, Some(false), true) => (&["a majority", "cannot commit yet"], true),
-        // An ack that a crashed member had already sent can still commit an entry.
-        (true, Some(false), false) if pic.snapshot.is_quorum(servers().map(|node| node.id).collect()) => {
-            (&["up: no majority"], true)
-        }
+        // An ack that a paused or crashed member had already sent can still commit an entry.
+        (true, Some(false), false) if is_quorum_of(Status::is_up_or_paused) => (&["running: no majority"], true),
+        (true, Some(false), false) if is_quorum_of(|_| true) => (&["up: no majority"], true),
         (true, Some(false), false) => (&["cannot elect", "cannot commit"], true),
         (true, None, true) => (&["a majority"], false),
         (true, None, false) => (&["no majority"], true),

@@ -98,7 +98,7 @@ impl<P: Narrate> Simulation<P> {
         let is_idle = |id: ProcessId| protocol.is_unused(id) || protocol.service().is_in_reserve(id, world);
         let has_work = |id: ProcessId| !reach.servers().contains(id) || !is_idle(id);
         // A machine can be cut off, and down too.
-        let named = fact.obstacle.as_ref().map_or(&[][..], Obstacle::absences);
+        let named = fact.obstacle.as_ref().map_or_default(Obstacle::absences);
         let is_new = |it: &Absence| if named.is_empty() { !blamed.contains(&it.process) } else { !named.contains(it) };
         let others = reach.servers().iter().filter(|id| has_work(*id)).filter_map(|id| reach.trouble_of(id));
         let was_up = |absence: &Absence| {

@@ -42,9 +42,11 @@ impl<P: Narrate> Simulation<P> {
             fact.obstacle = self.obstacle_under_load(&fact.seen, reach);
         }
         if let Some(repaired_at) = self.latest_repair_time().filter(|_| fact.obstacle.is_none()) {
+            let service = self.timeline.protocol().service();
             // Whatever times out until then was sent before the repair.
-            let settles_at = repaired_at + self.timeline.protocol().service().load_timeout();
-            fact.seen.has_leftovers = (fact.seen.failed() > 0 || now < settles_at)
+            let settles_at = repaired_at + service.load_timeout();
+            let are_some_waiting = service.has_load_from_before(repaired_at, self.timeline.world());
+            fact.seen.has_leftovers = (fact.seen.failed() > 0 || are_some_waiting)
                 && seen::are_only_early_timeouts(windows, metrics.windows_between(settles_at, now).len());
         }
     }

@@ -123,7 +123,7 @@ pub struct Seen {
     /// Under load, the requests that are under way.
     #[serde(skip)]
     pub waiting: u32,
-    /// Under load, whether requests from before the latest repair are all that has failed, or may still be waiting.
+    /// Under load, whether requests from before the latest repair are all that has failed, or are still waiting.
     #[serde(skip)]
     pub has_leftovers: bool,
     /// Whether the last few of these requests have all succeeded.

@@ -77,8 +77,10 @@ impl Service {
         news.is_untried =
             is_asked_for && !news.is_of_inner_store && clients.all(|client| self.silent_clients.contains(&client));
         let is_searching = |fact: &&ServiceFact| fact.seen.is_searching && severity(fact) < OUT;
-        for client in self.facts.iter().filter(is_searching).filter_map(|fact| fact.client) {
-            if !news.searching.contains(&client) && !news.affected.contains(&client) {
+        for fact in self.facts.iter().filter(is_searching) {
+            let Some(client) = fact.client else { continue };
+            let is_unserved = news.affected.contains(&client) && news.still_working != Some(fact.operation);
+            if !is_unserved && !news.searching.contains(&client) {
                 news.searching.push(client);
             }
         }
@@ -160,7 +162,7 @@ impl Service {
             let is_other =
                 |it: &ServiceFact| it.is_troubled() && it.client.is_some_and(|id| !news.affected.contains(&id));
             news.other_trouble = clients().filter(|it| is_other(it)).cloned().collect();
-            let named = news.cause_of_other_trouble().map_or(&[][..], Obstacle::absences).to_vec();
+            let named = news.cause_of_other_trouble().map_or_default(Obstacle::absences).to_vec();
             news.fact.also_absent.retain(|absence| !named.iter().any(|named| named.is_same_as(*absence)));
         }
         news
@@ -212,14 +214,21 @@ impl ServiceNews {
         }
     }
 
-    /// Returns the reason for the trouble, or else all that the past outages had, in order.
+    /// Returns the reasons for the trouble, the other clients' too, or else all that the past outages had, in order.
     pub fn reasons(&self, now: Time) -> Vec<Reason> {
         let other_causes = if self.fact.has_single_cause { &[] } else { &self.fact.also_absent[..] };
-        let present = |obstacle| Reason { obstacle, also_absent: other_causes.to_vec(), at: now };
+        let present = |it: &Obstacle| Reason { obstacle: it.clone(), also_absent: other_causes.to_vec(), at: now };
         match (&self.past_partial_outage, &self.past_outages[..]) {
             _ if self.fact.has_catch() => Vec::new(),
             (Some(partial), _) => partial.reasons.clone(),
-            (None, []) => self.fact.obstacle.clone().map(present).into_iter().collect(),
+            (None, []) => {
+                let Some(obstacle) = &self.fact.obstacle else { return Vec::new() };
+                let mut reasons = vec![present(obstacle)];
+                if let Some(other) = self.cause_of_other_trouble() {
+                    reasons.push(present(other));
+                }
+                reasons
+            }
             (None, outages) => Outage::reasons_of(&mut outages.iter()),
         }
     }

@@ -84,7 +84,7 @@ impl ServiceWording {
             state = say!("{state}. {rest}");
         }
         let is_named = |id: &ProcessId| {
-            let blamed = news.fact.obstacle.as_ref().map_or(&[][..], Obstacle::absences);
+            let blamed = news.fact.obstacle.as_ref().map_or_default(Obstacle::absences);
             blamed.iter().chain(&news.fact.also_absent).any(|absence| absence.process == *id)
         };
         match news.left_behind.iter().filter(|id| !is_named(id)).collect() {
@@ -169,20 +169,18 @@ impl ServiceWording {
                 }
             }
             _ if !news.other_trouble.is_empty() => self.other_trouble(news),
-            _ if news.may_read_stale => say!("[reads] go on, but may be stale"),
-            (_, Some(other)) => say!(service_also_goes_on, "{what} go on", what = topic_of(other).what),
+            (_, Some(other)) => {
+                let goes_on = say!(service_also_goes_on, "{what} go on", what = topic_of(other).what);
+                let goes_on = if news.may_read_stale { say!("{goes_on}, but may be stale") } else { goes_on };
+                followed_by(goes_on, self.searching(news))
+            }
             (ServiceState::Unknown, _) if !news.spared.is_empty() => {
                 say!(others_got_answers, "{who} got an answer", who = self.other_clients(&news.spared))
             }
             (ServiceState::Working | ServiceState::Stopped | ServiceState::Degraded { of: Whole::Keys, .. }, _)
                 if !news.searching.is_empty() =>
             {
-                say!(
-                    client_is_searching,
-                    "{who} {n|is|are} still looking for a server that answers",
-                    who = self.clients(&news.searching),
-                    n = news.searching.len(),
-                )
+                return self.searching(news);
             }
             (ServiceState::Degraded { .. }, _) if fact.support == Some(Support::Livelock) => match fact.obstacle {
                 Some(Obstacle::EndlessRebalancing) => say!("The others only repeat their batches"),
@@ -190,6 +188,12 @@ impl ServiceWording {
             },
             _ => return None,
         })
+    }
+
+    fn searching(&self, news: &ServiceNews) -> Option<Sentence> {
+        news.searching.first()?;
+        let (who, n) = (self.clients(&news.searching), news.searching.len());
+        Some(say!(client_is_searching, "{who} {n|is|are} still looking for a server that answers"))
     }
 
     /// Says how the clients fare that the news isn't mainly about. Their trouble may have nothing to do with it.

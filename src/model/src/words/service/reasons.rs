@@ -132,8 +132,12 @@ impl ServiceWording {
                 _ => !obstacle.is_about_clients(),
             };
             match obstacle.absences() {
-                [] if clauses.contains(&self.obstacle(obstacle)) => {}
-                [] => clauses.push(self.obstacle(obstacle)),
+                [] => {
+                    let clause = self.obstacle(obstacle);
+                    if !clauses.contains(&clause) {
+                        clauses.push(clause);
+                    }
+                }
                 some => absences.extend_from_slice(some),
             }
         }

@@ -6,7 +6,7 @@ use model::words::{self, say};
 
 use super::layout::{Column, Detail, Station, cache_line};
 use super::marks::{FAULT_HUE, FIRST_HUE};
-use super::streams::{can_reach, detour_path, draw_bed, draw_procession};
+use super::streams::{are_connected, detour_path, draw_bed, draw_procession};
 use super::{Tube, abandoned_count, draw_bounce, number, percent};
 use crate::canvas::{Anchor, Label, Priority, Rect, TextStyle, Wording, point};
 use crate::number::write_path_command;
@@ -180,8 +180,7 @@ pub(super) fn draw_cache(canvas: &mut SceneCanvas<'_>, station: &Station<'_>, ne
     // The rates are averages, which outlast a fault.
     let can_answer = |source: &&Station<'_>| {
         canvas.server_status(source.server.id) == Status::Up
-            && can_reach(canvas, source.server.id, &[station.server.id])
-            && can_reach(canvas, station.server.id, &[source.server.id])
+            && are_connected(canvas, source.server.id, station.server.id)
     };
     let source = next.stations.iter().find(can_answer).filter(|_| in_time + late > 0);
     let Some(source) = source.map(|it| it.machine) else { return };

@@ -8,7 +8,7 @@ use sim::ProcessId;
 use super::layout::CLIENTS_WIDTH;
 use super::marks::{FIRST_HUE, REPEAT_HUE, explain};
 use super::names::{server_names, shared_prefix};
-use super::streams::{can_reach, draw_bed};
+use super::streams::{are_connected, can_reach, draw_bed};
 use super::tiers::{self, CLIENT_PITCH};
 use super::{breaker, collapse_note, number, percent, waiting_count};
 use crate::canvas::{Anchor, Label, Point, Priority, Rect, TextStyle, Wording, line_path, point};
@@ -205,7 +205,7 @@ fn draw_calls(canvas: &mut SceneCanvas<'_>, callers: &TierView, tier: &TierView,
 
 /// Routes a caller's links as one. If only some are cut, each of those gets a route of its own, so that it shows.
 fn route_links(canvas: &mut SceneCanvas<'_>, caller: ProcessId, tier: &TierView, from: Point, to: Point) {
-    let is_whole = |id: &ProcessId| can_reach(canvas, caller, &[*id]) && can_reach(canvas, *id, &[caller]);
+    let is_whole = |id: &ProcessId| are_connected(canvas, caller, *id);
     let (whole, cut): (Vec<_>, Vec<_>) = server_ids(tier).into_iter().partition(is_whole);
     let (callees, separate) = if whole.is_empty() { (cut, Vec::new()) } else { (whole, cut) };
     canvas.arrangement.routes.push(Route { caller, callees, from, to, bend: Point::default() });

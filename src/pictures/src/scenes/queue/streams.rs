@@ -158,6 +158,11 @@ fn draw_tokens(canvas: &mut SceneCanvas<'_>, at: Point, (left, most): (u32, u32)
     canvas.path("stop t2", &d);
 }
 
+/// Whether messages get through in both directions.
+pub(super) fn are_connected(canvas: &SceneCanvas<'_>, one: ProcessId, other: ProcessId) -> bool {
+    can_reach(canvas, one, &[other]) && can_reach(canvas, other, &[one])
+}
+
 /// Whether a process's messages get through to any of some others.
 pub(super) fn can_reach(canvas: &SceneCanvas<'_>, from: ProcessId, to: &[ProcessId]) -> bool {
     canvas.view.links.iter().any(|link| {

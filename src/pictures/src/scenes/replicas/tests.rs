@@ -169,6 +169,15 @@ fn a_side_that_crashes_left_without_a_majority_says_so() {
 }
 
 #[test]
+fn a_paused_server_doesnt_count_towards_its_sides_majority() {
+    let state = deposed_leader_lab();
+    (3..5).for_each(|id| assert!(state.apply_action(Action::Pause(ProcessId(id).into()))));
+    state.seek(ms(4_000));
+    let words = words(&drawn(&state));
+    assert!(words.contains("2 of 5 running: no majority"), "{words}");
+}
+
+#[test]
 fn a_mark_joins_the_key_when_it_first_appears() {
     let state = deposed_leader_lab();
     assert!(!render_legend(&state.facts()).into_string().contains("overwritten"));

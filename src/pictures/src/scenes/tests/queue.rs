@@ -208,6 +208,17 @@ fn a_cache_that_has_lost_its_database_isnt_filled_and_doesnt_answer_everything()
 }
 
 #[test]
+fn a_second_fault_doesnt_hide_the_requests_that_the_first_holds_up() {
+    let state = lab("a-cold-cache", &[]);
+    for (at, fault) in [(3_500, Action::Isolate as fn(_) -> _), (4_400, Action::Pause)] {
+        state.seek(ms(at));
+        assert!(state.apply_action(fault(ProcessId(1).into())));
+    }
+    let percent = view_at(&state, 4_500).percent_answered.unwrap();
+    assert!((90..=96).contains(&percent), "{percent}%");
+}
+
+#[test]
 fn an_outage_shows_before_its_first_timeout() {
     for (tiers, failed_count, expected) in [(&[3][..], 3, 0..=0), (&[16, 3], 3, 0..=0), (&[4], 1, 50..=95)] {
         for fault in [Action::Crash, Action::Pause, Action::Isolate] {

@@ -107,6 +107,11 @@ impl Client {
         u32::try_from(self.requests.len()).unwrap_or(u32::MAX)
     }
 
+    /// Returns the local time at which the oldest of those began.
+    pub(crate) fn oldest_request_start(&self) -> Option<Time> {
+        self.requests.first().map(|(_, start)| *start)
+    }
+
     /// Returns the request events of the last step, in order.
     pub fn request_events(&self) -> &[RequestEvent] {
         &self.moves

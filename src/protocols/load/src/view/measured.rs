@@ -107,7 +107,7 @@ pub(super) fn per_second(count: usize, windows: usize) -> u32 {
 
 /// Returns the number of finished requests that failed or were late.
 pub(super) fn failed(windows: &[WindowCounts]) -> usize {
-    sum(windows, |window| window.answered_late + window.refused_or_failed + window.timed_out)
+    sum(windows, WindowCounts::failed)
 }
 
 /// Returns the rounded percentage of finished requests that failed or were late.

@@ -1,6 +1,7 @@
 //! The scene of queues and workers.
 
 use model::chart::{LatencyHistogram, MOVING_AVERAGE_WINDOWS, WindowCounts, backlog_growth};
+use model::scenario::SETUP_ENDS_AT;
 use model::view::scene::queue::{Flow, QueueingView, Request, ServerView, TierCapacity, TierView};
 use sim::{ProcessId, Protocol as _, Span, Time, Timeline, World};
 
@@ -26,16 +27,17 @@ struct Moment<'a> {
     /// The number of windows that have ended, and of those that count as recent.
     windows: usize,
     recent: usize,
-    latest_fault_at: Option<Time>,
+    /// It may be after the cursor.
+    first_fault_at: Option<Time>,
 }
 
 pub(super) fn view(timeline: &Timeline<Load>) -> QueueingView {
     let (load, world) = (timeline.protocol(), timeline.world());
     let meters = world.monitor().meters_at(world.now());
     let windows = meters.windows().len();
-    let latest_fault = timeline.script().iter().rfind(|it| it.at <= world.now() && it.action.is_fault());
-    let (recent, latest_fault_at) = (windows.min(MOVING_AVERAGE_WINDOWS), latest_fault.map(|it| it.at));
-    let run = Moment { load, world, meters, windows, recent, latest_fault_at };
+    let first_fault = timeline.script().iter().find(|it| it.at > SETUP_ENDS_AT && it.action.is_fault());
+    let (recent, first_fault_at) = (windows.min(MOVING_AVERAGE_WINDOWS), first_fault.map(|it| it.at));
+    let run = Moment { load, world, meters, windows, recent, first_fault_at };
     let tiers: Vec<TierView> = (0..load.config.tiers.len()).map(|index| run.tier(index)).collect();
     let bottleneck = bottleneck(&tiers);
     let step = windows.div_ceil(SAMPLES_MAX).next_power_of_two();
@@ -99,16 +101,17 @@ impl Moment<'_> {
         self.world.process(id).is_none() || self.world.is_paused(id)
     }
 
-    /// Returns how many more requests are waiting than at the latest fault, while a cut or a stopped server may hold them.
+    /// Returns by how much the waiting requests have grown lately, while a cut or a stopped server may hold them. What
+    /// came before the first fault doesn't count.
     fn stuck_requests(&self) -> u32 {
         let has_fault =
             !self.world.cuts().is_empty() || (0..self.load.process_count()).any(|id| self.is_stopped(ProcessId(id)));
-        let Some(fault_at) = self.latest_fault_at.filter(|_| has_fault) else { return 0 };
+        let Some(fault_at) = self.first_fault_at.filter(|_| has_fault) else { return 0 };
         let first = (fault_at.0.div_ceil(span_of(1).0) as usize).clamp(self.windows - self.recent, self.windows);
         let (mut begun, mut ended, mut waiting) = (0, 0, 0);
         for window in self.meters.windows().iter_from(first) {
             begun += window.requests_started;
-            ended += window.answered_in_time + window.answered_late + window.refused_or_failed + window.timed_out;
+            ended += window.answered_in_time + window.failed();
             waiting = window.in_flight_at_end;
         }
         backlog_growth(begun, ended, waiting)
@@ -121,7 +124,7 @@ impl Moment<'_> {
             return Some(0);
         }
         let answered = self.recent_sum(|it| it.answered_in_time);
-        let ended = answered + self.recent_sum(|it| it.answered_late + it.refused_or_failed + it.timed_out);
+        let ended = answered + self.recent_sum(WindowCounts::failed);
         let recent = || self.meters.windows().iter_from(self.windows - self.recent);
         let Some((last_answer, _)) = recent().enumerate().filter(|(_, it)| it.answered_in_time > 0).last() else {
             let has_stalled = self.windows > self.recent && self.recent_sum(|it| it.requests_started) >= OVERDUE_MIN;

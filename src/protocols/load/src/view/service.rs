@@ -4,7 +4,7 @@ use model::Op;
 use model::protocol_view::{AggregatedTraffic as _, Reach, ReportsService};
 use model::view::ServerRequests;
 use model::view::service::Obstacle;
-use sim::{ProcessId, Span, World};
+use sim::{ProcessId, Protocol as _, Span, Time, World};
 
 use crate::{Load, LoadProcess};
 
@@ -23,6 +23,11 @@ impl ReportsService<Self> for Load {
 
     fn load_timeout(&self) -> Span {
         self.config.config_for_calls_to_tier(0).timeout
+    }
+
+    fn has_load_from_before(&self, time: Time, world: &World<Self>) -> bool {
+        let oldest = |id| Some(world.time_of_reading(id, world.process(id)?.client()?.oldest_request_start()?));
+        (0..self.process_count()).map(ProcessId).filter_map(oldest).any(|start| start < time)
     }
 
     fn is_in_reserve(&self, server: ProcessId, world: &World<Self>) -> bool {

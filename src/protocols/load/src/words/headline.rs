@@ -173,7 +173,7 @@ impl Narrate for Load {
             return None;
         }
         let sum = |count: fn(&WindowCounts) -> u32| world.monitor().recent_windows(world.now()).map(count).sum::<u32>();
-        let failed = sum(|window| window.answered_late + window.refused_or_failed + window.timed_out);
+        let failed = sum(WindowCounts::failed);
         let ended = failed + sum(|window| window.answered_in_time);
         let period = brief(Span(METRICS_WINDOW.0 * MOVING_AVERAGE_WINDOWS as u64));
         Some(match (failed, (failed * 100 + ended / 2) / ended.max(1)) {

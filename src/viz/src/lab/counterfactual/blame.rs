@@ -188,8 +188,8 @@ impl LabState {
             let is_listed = |fault: &EventView| fault.at < change.at || causes.iter().any(|it| it.at == fault.at);
             let is_explained = |obstacle: &Obstacle| baseline.run.faults_behind(obstacle, now).iter().all(is_listed);
             let mut bystanders = Vec::new();
-            if news.fact.is_forecast() && reason(news) == reason(&usual) && usual.fact.obstacle.iter().all(is_explained)
-            {
+            let is_only_trouble = news.fact.is_forecast() && news.cause_of_other_trouble().is_none();
+            if is_only_trouble && reason(news) == reason(&usual) && usual.fact.obstacle.iter().all(is_explained) {
                 let actions = self.with_run(|run| run.reader_actions(change.at, now));
                 bystanders.extend(actions.iter().map(|action| action.id));
             }

@@ -185,7 +185,7 @@ impl Totals {
         let sum = |count: fn(&WindowCounts) -> u32| windows.iter().map(|window| u64::from(count(window))).sum();
         let latencies = LatencyHistogram::from_windows(windows);
         Self {
-            failed: sum(|window| window.refused_or_failed + window.timed_out + window.answered_late),
+            failed: sum(WindowCounts::failed),
             answered: sum(|window| window.answered_in_time),
             p99_latency: latencies
                 .percentile(99)

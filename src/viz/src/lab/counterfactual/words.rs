@@ -3,7 +3,7 @@
 use core::mem::discriminant;
 
 use model::view::EventView;
-use model::view::service::Loss;
+use model::view::service::{Loss, Operation};
 use model::words::{
     Sentence, ServiceWording, Vocabulary, brief, count, figure_name, list, moment, promise, quoted_if_word, say,
 };
@@ -95,6 +95,10 @@ impl<'a> Wording<'a> {
             Plight::Stopped => say!(effect_no_better, "By now, {what} would have stopped even {without}"),
             Plight::Refused => say!("Even {without}, {what} would have been refused"),
             Plight::Failing => say!("By now, {what} would be failing even {without}"),
+            // Lists are wrong for a while after every crash, so that is no sign of trouble.
+            Plight::Degraded if *operation == Operation::Membership => {
+                say!("Even {without}, some [nodes] would have a wrong list right now")
+            }
             Plight::Degraded => say!("By now, {what} would be in trouble even {without}"),
             Plight::MostlyFailing => say!("By now, most {what} would be failing even {without}"),
         };

@@ -127,10 +127,11 @@ fn check(run: &Run, effect: &Effect, listed: &[EventView], since: Time) -> Vec<S
         return Vec::new();
     }
     let mut mistakes = Vec::new();
+    let of_other_clients = effect.report.news.cause_of_other_trouble().map_or(0, |obstacle| replays.behind(obstacle));
     // An earlier fault may have become needless since, but it did break what is broken.
     for event in listed.iter().filter(|it| it.at == since && fact.state == ServiceState::Stopped) {
         let fault = replays.set_of(std::slice::from_ref(event));
-        if fault != 0 && !replays.shapes_reason(fault) && !replays.can_harm(fault) {
+        if fault & !of_other_clients != 0 && !replays.shapes_reason(fault) && !replays.can_harm(fault) {
             mistakes.push(format!("Why? lists a bystander, {}", event.text.default_wording()));
         }
     }

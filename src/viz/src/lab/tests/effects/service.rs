@@ -1131,3 +1131,26 @@ fn the_failures_of_other_clients_dont_excuse_one_clients_stop() {
     assert!(sentence.starts_with("Requests from the operator have stopped"), "{sentence}");
     assert!(!sentence.contains("even without") && !why(&state).concat().contains("even without"), "{sentence}");
 }
+
+#[test]
+fn reads_that_go_on_dont_hide_a_client_that_is_still_looking() {
+    let state = with_crashes("two-truths", &[(950, "A")]);
+    let sentence = sentence_at(&state, 3_000);
+    assert!(sentence.contains("may be stale. c2 is still looking for a server that answers."), "{sentence}");
+}
+
+#[test]
+fn the_time_that_it_takes_to_notice_a_crash_isnt_called_trouble() {
+    let state = with_isolations("a-hundred-nodes", &[(1_000, "n7")]);
+    let sentence = sentence_at(&state, 8_000);
+    assert!(sentence.ends_with("Even without your cut, some nodes would have a wrong list right now."), "{sentence}");
+}
+
+#[test]
+fn no_request_is_said_to_be_left_over_once_the_backlog_has_drained() {
+    let state = lab_named("same-utilisation");
+    act(&state, 2_000, Action::Pause(server(&state, "A").into()));
+    act(&state, 2_500, Action::Resume(server(&state, "A").into()));
+    let sentence = sentence_at(&state, 9_900);
+    assert!(sentence.starts_with("In the last 2 s, every request was answered in time."), "{sentence}");
+}

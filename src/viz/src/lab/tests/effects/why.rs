@@ -139,7 +139,7 @@ fn the_causes_of_an_old_failure_dont_explain_a_present_stop() {
 fn a_cut_is_excused_if_the_cluster_would_have_split_anyway() {
     let state = with_isolations("two-halves", &[(24_810, "n9")]);
     state.seek(ms(39_210));
-    assert_eq!(why(&state).last().unwrap(), "By now, failure detection would be in trouble even without your cut.");
+    assert_eq!(why(&state).last().unwrap(), "Even without your cut, some nodes would have a wrong list right now.");
 }
 
 #[test]
@@ -202,4 +202,21 @@ fn a_crash_isnt_blamed_for_which_node_a_stalled_one_suspects() {
     let steps: Vec<String> = answer.events.iter().map(|event| state.tell(&event.text)).collect();
     assert!(steps[0].starts_with("n25 stalls") && steps[1].starts_with("n25 suspects"), "{steps:?}");
     assert_eq!(answer.conclusion, None);
+}
+
+#[test]
+fn why_leaves_out_a_cut_to_a_machine_that_was_down_already() {
+    let state = with_crashes("three-transfers", &[(700, "South")]);
+    state.seek(ms(7_500));
+    let steps = why(&state);
+    assert!(steps[0] == "You crash South" && !steps.concat().contains("cuts"), "{steps:?}");
+}
+
+#[test]
+fn why_explains_the_trouble_of_the_other_clients_too() {
+    let state = lab_named("the-rename");
+    act(&state, 1_000, cut_from_client(&state, "Plan", 1));
+    act(&state, 1_500, Action::Crash(server(&state, "B").into()));
+    state.seek(ms(8_000));
+    assert_eq!(why(&state)[..2], ["You cut the link between Plan and the operator", "You crash B"]);
 }
