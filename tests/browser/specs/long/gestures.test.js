@@ -249,6 +249,17 @@ describe('gestures', () => {
     await context.close();
   });
 
+  test('a menu that opens beside the lab stands over what has unfolded there', async () => {
+    const { plate, context } = await open();
+    await plate.open('logs');
+    await plate.openMenu('[data-node="A"]');
+    const [own, sheet] = [await menu(plate).boundingBox(), await plate.root.locator('.closer').boundingBox()];
+    assert.ok(own.x < sheet.x + sheet.width, 'they overlap');
+    await menu(plate).locator('[data-act="crash"]').click();
+    assert.equal((await plate.state()).nodes.A.role, 'down');
+    await context.close();
+  });
+
   test('on a phone a menu stands over what has unfolded, and gives way to it again', async () => {
     const { plate, context } = await open(phone);
     await plate.open('machines');
