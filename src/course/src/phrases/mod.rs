@@ -36,7 +36,14 @@ pub(crate) fn resolve(
     let of_run = LazyCell::new(|| of_run(lab));
     let mut vocabulary = Vocabulary::default();
     for (key, words) in entries {
-        let named = find(&of_lab, key, words.get_ref()).or_else(|| find(&of_run, key, words.get_ref()));
+        let in_run = || find(&of_run, key, words.get_ref());
+        let named = match find(&of_lab, key, words.get_ref()) {
+            // `mail` is the row of that name, if there is one, and not the machine `Mail`.
+            Some(named) if named.thing == Thing::Process && named.key != *key => {
+                in_run().filter(|other| other.key == *key).or(Some(named))
+            }
+            named => named.or_else(in_run),
+        };
         let phrases = match named {
             Some(named) => forms::spell_out(named, words.get_ref(), nameable::lexicon(&scenario.protocol)),
             None => {
