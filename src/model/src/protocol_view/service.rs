@@ -291,6 +291,14 @@ impl Reach {
         self.halt_of(process).or_else(|| self.cut_off(asker, process))
     }
 
+    /// The same as an obstacle. It names both a halt and a cut, because the repair of one isn't enough.
+    pub fn obstacle_between(&self, asker: ProcessId, process: ProcessId) -> Option<Obstacle> {
+        match (self.halt_of(process), self.cut_off(asker, process)) {
+            (Some(halt), Some(cut)) => Some(Obstacle::Dependencies { absences: vec![halt, cut] }),
+            (halt, cut) => halt.or(cut).map(Obstacle::Dependency),
+        }
+    }
+
     /// Returns whether the link between the two is cut, whether or not they are running.
     pub(crate) fn cut_off(&self, asker: ProcessId, process: ProcessId) -> Option<Absence> {
         // Servers have the lower ids.

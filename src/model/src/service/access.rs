@@ -131,8 +131,8 @@ fn answer_for(client: ProcessId, supply: &Supply, reach: &Reach, reached: Member
 /// Says why a client reaches no running server.
 fn isolation_of(client: ProcessId, reach: &Reach) -> Obstacle {
     let servers = reach.linked_to(client);
-    let absence = reach.halt_of(client).or_else(|| absence_of_only(servers, client, reach));
-    absence.map_or(Obstacle::ServersOutOfReach { client, servers }, Obstacle::Dependency)
+    let obstacle = reach.halt_of(client).map(Obstacle::Dependency).or_else(|| obstacle_of_only(servers, client, reach));
+    obstacle.unwrap_or(Obstacle::ServersOutOfReach { client, servers })
 }
 
 /// Says why a client reaches other servers, but none of those that would each serve it by themselves.
@@ -143,12 +143,11 @@ fn separation_of(client: ProcessId, serving: Members, reach: &Reach) -> Obstacle
         leader: None,
         of_each: Vec::new(),
     };
-    absence_of_only(serving.intersection(reach.linked_to(client)), client, reach)
-        .map_or_else(cut_off, Obstacle::Dependency)
+    obstacle_of_only(serving.intersection(reach.linked_to(client)), client, reach).unwrap_or_else(cut_off)
 }
 
-fn absence_of_only(servers: Members, client: ProcessId, reach: &Reach) -> Option<Absence> {
-    reach.absence(client, servers.iter().next().filter(|_| servers.len() == 1)?)
+fn obstacle_of_only(servers: Members, client: ProcessId, reach: &Reach) -> Option<Obstacle> {
+    reach.obstacle_between(client, servers.iter().next().filter(|_| servers.len() == 1)?)
 }
 
 impl Access {

@@ -82,6 +82,8 @@ pub enum Obstacle {
     Rebalancing,
     /// The same, again and again, because a batch takes too long to be committed.
     EndlessRebalancing,
+    /// A consumer has taken a partition over from an absent one, but never gets past such a batch to reach it.
+    Starved { consumer: ProcessId, absence: Absence },
     /// A service is moving to a spare machine.
     SwitchingOver { from: ProcessId },
     /// Some nodes' lists of members are wrong.
@@ -348,7 +350,7 @@ impl Obstacle {
             Self::QuorumOutOfReach { client, servers } | Self::ServersOutOfReach { client, servers } => {
                 (servers, Some(client), None)
             }
-            Self::Dependency(absence) | Self::InDoubt { coordinator: absence, .. } => {
+            Self::Dependency(absence) | Self::InDoubt { coordinator: absence, .. } | Self::Starved { absence, .. } => {
                 (Members::EMPTY, None, Some(absence))
             }
             Self::LockHeld { holder, absence } => (Members::EMPTY, Some(holder), absence),

@@ -183,7 +183,9 @@ impl ServiceWording {
                 return self.searching(news);
             }
             (ServiceState::Degraded { .. }, _) if fact.support == Some(Support::Livelock) => match fact.obstacle {
-                Some(Obstacle::EndlessRebalancing) => say!("The others only repeat their batches"),
+                Some(Obstacle::EndlessRebalancing | Obstacle::Starved { .. }) => {
+                    say!("The others only repeat their batches")
+                }
                 _ => say!("In the others, a batch outlasts the poll deadline, so it repeats for ever"),
             },
             _ => return None,

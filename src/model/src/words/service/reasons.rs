@@ -113,6 +113,11 @@ impl ServiceWording {
             ),
             Obstacle::Rebalancing => say!("the group is rebalancing"),
             Obstacle::EndlessRebalancing => say!("a batch outlasts the poll deadline, so the group keeps rebalancing"),
+            Obstacle::Starved { consumer, absence } => say!(
+                "{absence}, and {me} has taken over, but never gets past a batch that outlasts the poll deadline",
+                absence = self.absence(absence),
+                me = name(consumer),
+            ),
             Obstacle::SwitchingOver { from } => {
                 say!("a spare is taking over from {me}", me = name(from))
             }

@@ -2,7 +2,7 @@
 
 use model::collections::members::Members;
 use model::protocol_view::{Reach, ReportsService, Supply};
-use model::view::service::{Obstacle, Operation};
+use model::view::service::Operation;
 use sim::World;
 
 use crate::App;
@@ -18,9 +18,9 @@ impl ReportsService<Self> for App {
         let running = services.intersection(reach.running());
         let can_answer = |id| self.config.broken_rules.ack_before_commit || reach.reached_by(id).contains(database);
         let serving: Members = running.iter().filter(|id| can_answer(*id)).collect();
-        vec![match running.iter().find_map(|id| reach.absence(id, database)) {
+        vec![match running.iter().find_map(|id| reach.obstacle_between(id, database)) {
             _ if !serving.is_empty() => Supply::open(serving, None),
-            Some(absence) => Supply::blocked(Obstacle::Dependency(absence)),
+            Some(obstacle) => Supply::blocked(obstacle),
             None => Supply::blocked(reach.none_running(services)),
         }]
     }

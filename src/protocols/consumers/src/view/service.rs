@@ -107,6 +107,11 @@ impl Consumers {
             (0..=u8::MAX).take(broker.disk.logs.len()).any(|nth| self.is_batch_too_long(&broker.disk, nth))
         });
         let rebalancing = if is_endless { Obstacle::EndlessRebalancing } else { Obstacle::Rebalancing };
-        Supply::blocked(absence.map_or(rebalancing, Obstacle::Dependency)).with_candidates(able)
+        let obstacle = match (absence, owner.filter(|id| is_starved && able.contains(*id))) {
+            (Some(absence), Some(consumer)) => Obstacle::Starved { consumer, absence },
+            (Some(absence), None) => Obstacle::Dependency(absence),
+            (None, _) => rebalancing,
+        };
+        Supply::blocked(obstacle).with_candidates(able)
     }
 }

@@ -227,7 +227,9 @@ impl<'a> Runs<'a> {
                 (is_harm, _) => !is_harm,
             };
             // A run that has broken a promise is no measure of what could have been had.
-            let is_fair = if is_good_news {
+            let is_fair = if self.has_come_to_nothing(figure) {
+                !self.has_only_resumed()
+            } else if is_good_news {
                 self.admits_good_news()
             } else {
                 self.saved_promise().is_none() && !self.has_only_resumed()
@@ -236,6 +238,13 @@ impl<'a> Runs<'a> {
             (is_told && self.is_clear_difference(figure, usual))
                 .then(|| Difference::Figure { figure: figure.clone(), baseline: usual.value() })
         })
+    }
+
+    /// Whether a run that has had trouble has none of what the story is there to produce. That is bad news even if the
+    /// baseline produces too much.
+    fn has_come_to_nothing(&self, StoryFigure { figure, kind }: &StoryFigure) -> bool {
+        let is_product = figure.is_of_lab && *kind != FigureKind::Harm && !figure.is_cost(self.vocabulary);
+        is_product && figure.value == 0 && !self.report.news.is_calm()
     }
 
     fn is_clear_difference(&self, figure: &StoryFigure, usual: &StoryFigure) -> bool {

@@ -405,7 +405,7 @@ fn a_livelock_says_that_it_repeats_and_isnt_called_a_recovery() {
 fn a_partition_that_waits_behind_a_stuck_one_has_stopped() {
     assert_eq!(
         sentence_at(&with_crashes("the-slow-batch", &[(1_000, "B")]), 30_000),
-        "Processing has stopped for 50% of the partitions: B is down. In the others, a batch outlasts the poll deadline, so it repeats for ever. 11 orders have been processed; without the crash of B, it would be 20."
+        "Processing has stopped for 50% of the partitions: B is down, and A has taken over, but never gets past a batch that outlasts the poll deadline. The others only repeat their batches. 11 orders have been processed; without the crash of B, it would be 20."
     );
 }
 
@@ -456,7 +456,7 @@ fn a_broken_promise_outlasts_a_repair() {
 fn successes_dont_hide_a_machine_that_no_client_waits_for() {
     assert_eq!(
         sentence_at(&with_crashes("the-checker", &[(1_000, "Checker")]), 7_300),
-        "The last 4 requests succeeded, but Checker is down."
+        "The last 4 requests succeeded, but Checker is down. 0 parcels have been sent; without the crash of Checker, it would be 4."
     );
 }
 
@@ -1065,7 +1065,7 @@ fn with_slowdown(number: &str, at: u64, name: &str) -> LabState {
 #[test]
 fn a_slow_machine_is_blamed_for_a_timeout_but_not_for_a_refusal() {
     let timeout = sentence_at(&with_slowdown("8-2", 2_400, "Shop"), 5_000);
-    assert!(timeout.contains("timed out: Shop is slow. Meanwhile, email is down."), "{timeout}");
+    assert!(timeout.contains("timed out: Shop is slow. Meanwhile, Mail is down."), "{timeout}");
     let refusal = sentence_at(&with_slowdown("10-4", 1_700, "Flight"), 3_350);
     assert!(refusal.contains("was refused. Meanwhile, Flight is slow."), "{refusal}");
 }
@@ -1099,7 +1099,7 @@ fn a_machine_that_only_works_through_a_queue_isnt_blamed_for_a_request() {
     let state = lab_named("the-note");
     act(&state, 1_471, Action::Pause(server(&state, "DB").into()));
     let sentence = sentence_at(&state, 4_151);
-    assert!(sentence.contains("were refused: DB is paused. Meanwhile, email is down."), "{sentence}");
+    assert!(sentence.contains("were refused: DB is paused. Meanwhile, Mail is down."), "{sentence}");
 }
 
 #[test]
@@ -1153,4 +1153,18 @@ fn no_request_is_said_to_be_left_over_once_the_backlog_has_drained() {
     act(&state, 2_500, Action::Resume(server(&state, "A").into()));
     let sentence = sentence_at(&state, 9_900);
     assert!(sentence.starts_with("In the last 2 s, every request was answered in time."), "{sentence}");
+}
+
+#[test]
+fn a_cut_that_holds_up_all_the_work_doesnt_pass_for_harmless() {
+    let state = lab_named("the-courier");
+    act(&state, 2_600, cut(&state, ["Relay", "Queue"]));
+    let sentence = sentence_at(&state, 9_800);
+    assert!(sentence.ends_with("The warehouse has 0 shipments; without your cut, it would be 2."), "{sentence}");
+}
+
+#[test]
+fn the_word_for_a_row_doesnt_rename_a_machine() {
+    let sentence = sentence_at(&with_crashes("the-note", &[(1_000, "Mail")]), 1_900);
+    assert!(sentence.contains("Mail is down"), "{sentence}");
 }

@@ -220,3 +220,12 @@ fn why_explains_the_trouble_of_the_other_clients_too() {
     state.seek(ms(8_000));
     assert_eq!(why(&state)[..2], ["You cut the link between Plan and the operator", "You crash B"]);
 }
+
+#[test]
+fn a_pause_doesnt_hide_a_cut_that_will_outlast_it() {
+    let state = lab_named("failed");
+    act(&state, 116, cut(&state, ["S", "D"]));
+    let sentence = sentence_at(&state, 1_500);
+    assert!(sentence.starts_with("Requests have stopped: D is paused, and D is cut off from S."), "{sentence}");
+    assert_eq!(why(&state)[..2], ["You cut the link between S and D", "The lesson pauses D"]);
+}
