@@ -74,12 +74,14 @@ onProjector('one lab takes the place of another, and the text behind them does n
 onProjector('a link in the text shows its moment on the whole screen, and the button leads back to that link', async (page) => {
   const plate = await mount(page, 'two-leaders');
   await page.getByRole('button', { name: 'Show the answer' }).first().click();
-  const link = page.locator('.beside a[href*="#lab=two-leaders&ms="]:visible, .text [data-evidence="two-leaders"] [data-at-us]:visible').first();
-  const before = (await plate.state()).us;
+  // The answer plays up to the moment of the first link.
+  const link = page.locator('.text [data-evidence="two-leaders"] [data-at-us]:visible').last();
+  const moment = Number(await link.getAttribute('data-at-us'));
+  assert.ok((await plate.state()).us < moment);
   await link.focus();
   await page.keyboard.press('Enter');
   await fills(page, 'two-leaders');
-  await plate.until('its moment', ({ us }) => us !== before);
+  await plate.until('its moment', ({ us }) => us === moment);
   await button(plate, 'Back to text').click();
   await fills(page, null);
   assert.ok(await link.evaluate((one) => one === document.activeElement));
