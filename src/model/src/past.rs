@@ -1,6 +1,8 @@
 //! Protocol-independent queries about the events and external actions before an event, for answering "Why?".
 
-use sim::{ClockChange, Event, EventId, EventKind as Kind, MsgId, MsgOf, NoteOf, ProcessId, Protocol, Time, Trace};
+use sim::{
+    ClockChange, DropReason, Event, EventId, EventKind as Kind, MsgId, MsgOf, NoteOf, ProcessId, Protocol, Time, Trace,
+};
 
 use crate::view::CauseLink;
 
@@ -89,6 +91,18 @@ impl<'a, P: Protocol> PastEvents<'a, P> {
         };
         let latest = self.actions_on(who, before).find(turned)?;
         matches!(latest.kind, Kind::Crashed { .. } | Kind::Paused { .. }).then_some(latest)
+    }
+
+    /// Returns the crash or cut that a message was lost to, if the event is such a loss. A cut takes nothing from a
+    /// machine that was down before it.
+    pub fn fault_behind_drop(&self, event: &Event<P>) -> Option<&'a Event<P>> {
+        use DropReason::{CutInFlight, ReceiverDown, SentIntoCut};
+        let Kind::Dropped { to, reason: CutInFlight | SentIntoCut | ReceiverDown, .. } = event.kind else {
+            return None;
+        };
+        let cause = event.cause?;
+        let is_earlier_crash = |halt: &&Event<P>| matches!(halt.kind, Kind::Crashed { .. }) && halt.id < cause;
+        self.active_crash_or_pause(to, event.id).filter(is_earlier_crash).or_else(|| self.trace.get(cause))
     }
 
     /// Returns the pause of a process that is in effect at an event.

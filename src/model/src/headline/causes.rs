@@ -103,15 +103,13 @@ pub(crate) fn key_causes_of_timeout<'a, P: ProtocolView>(
                 None
             }
             (&EventKind::Dropped { from, to, reason, .. }, _) if involved.contains(&from) || involved.contains(&to) => {
-                let cause = step.cause.and_then(|cause| past.trace.get(cause));
-                match reason {
-                    DropReason::CutInFlight | DropReason::SentIntoCut => {
-                        cause.filter(|_| is_late || ctx.is_cut(event.id, from, to))
-                    }
-                    DropReason::ReceiverDown => {
+                let fault = past.fault_behind_drop(step);
+                match (fault.map(|fault| &fault.kind), reason) {
+                    (Some(EventKind::Crashed { .. }), _) | (_, DropReason::ReceiverDown) => {
                         past.active_crash_or_pause(to, if is_late { step.id } else { event.id })
                     }
-                    DropReason::Random | DropReason::Injected(_) if from == id.client || to == id.client => {
+                    (Some(_), _) => fault.filter(|_| is_late || ctx.is_cut(event.id, from, to)),
+                    (_, DropReason::Random | DropReason::Injected(_)) if from == id.client || to == id.client => {
                         stray_loss = Some(step);
                         None
                     }

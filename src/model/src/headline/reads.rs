@@ -48,13 +48,10 @@ fn blocking_fault<'a, P: ProtocolView>(
     read: &Event<P>,
 ) -> Option<&'a Event<P>> {
     let fault = |event: &'a Event<P>| match event.kind {
-        Kind::Dropped {
-            reason: DropReason::CutInFlight | DropReason::SentIntoCut | DropReason::ReceiverDown, ..
-        } => ctx.past.trace.get(event.cause?),
         Kind::Dropped { reason: DropReason::Random | DropReason::Injected(_), .. }
         | Kind::Delayed { .. }
         | Kind::Wiped { .. } => Some(event),
-        _ => None,
+        _ => ctx.past.fault_behind_drop(event),
     };
     let since =
         ctx.past.trace.since(write.invoke_event.0 as usize).take_while(|event| event.id < read.id).find_map(fault);

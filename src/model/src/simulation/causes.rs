@@ -147,12 +147,9 @@ impl<P: Narrate> Simulation<P> {
             }
             (Kind::Dropped { reason: DropReason::Random | DropReason::Injected(_), .. }, _) => Causes::none(),
             (Kind::Dropped { reason: DropReason::NoLink, sent, .. }, _) => self.sent_because(*sent),
-            (Kind::Dropped { to, .. }, _) => event.cause.map_or_else(Causes::none, |cause| {
-                // A cut takes nothing from a machine that was down before it.
-                let crash =
-                    past.active_crash_or_pause(*to, event.id).filter(|it| matches!(it.kind, Kind::Crashed { .. }));
-                Causes::intermediate_cause(CauseLink::MessageLostDueTo, crash.map_or(cause, |it| it.id.min(cause)))
-            }),
+            (Kind::Dropped { .. }, _) => past
+                .fault_behind_drop(event)
+                .map_or_else(Causes::none, |fault| Causes::intermediate_cause(CauseLink::MessageLostDueTo, fault.id)),
             (Kind::TimerFired { .. }, _) => {
                 event.cause.map_or_else(Causes::none, |cause| Causes::root_cause(CauseLink::TimerSetBy, cause))
             }

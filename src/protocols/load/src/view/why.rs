@@ -144,5 +144,6 @@ fn last_lost_message(past: &PastEvents<'_, Load>, fired: &Event, who: ProcessId)
         Kind::Dropped { from, to, .. } => from == who || to == who,
         _ => false,
     };
-    past.events_before(fired.id).take(LOOKBACK_MAX).find(of_mine).and_then(|event| event.cause.or(Some(event.id)))
+    let lost = past.events_before(fired.id).take(LOOKBACK_MAX).find(of_mine)?;
+    Some(past.fault_behind_drop(lost).map_or_else(|| lost.cause.unwrap_or(lost.id), |fault| fault.id))
 }

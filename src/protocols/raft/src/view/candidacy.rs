@@ -2,7 +2,7 @@
 
 use model::collections::members::Members;
 use model::past::PastEvents;
-use sim::{DropReason, EventKind as Kind, ProcessId};
+use sim::{EventKind as Kind, ProcessId};
 
 use crate::{Membership, Message, Note, Raft};
 
@@ -38,16 +38,13 @@ impl<'a> LostElection<'a> {
                         election.votes = election.votes.with(from);
                     }
                 }
-                Kind::Dropped { from, to, sent, reason, .. } => {
+                Kind::Dropped { from, to, sent, .. } => {
                     let voter = match message(sent) {
                         Some(Message::RequestVote { .. }) if from == who => to,
                         Some(Message::VoteResponse { granted: true, .. }) if to == who => from,
                         _ => continue,
                     };
-                    let is_by_fault =
-                        matches!(reason, DropReason::CutInFlight | DropReason::SentIntoCut | DropReason::ReceiverDown);
-                    let fault = event.cause.filter(|_| is_by_fault).and_then(|cause| past.trace.get(cause));
-                    election.blame(fault.unwrap_or(event), voter);
+                    election.blame(past.fault_behind_drop(event).unwrap_or(event), voter);
                 }
                 Kind::Queued { from, sent, .. } if from == who && message(sent).is_some() => {
                     let voter = event.process?;

@@ -213,6 +213,28 @@ fn why_leaves_out_a_cut_to_a_machine_that_was_down_already() {
 }
 
 #[test]
+fn a_timeout_isnt_blamed_on_a_cut_to_a_machine_that_was_down_already() {
+    let state = with_crashes("the-crash", &[(920, "Queue")]);
+    act(&state, 1_020, Action::Isolate(server(&state, "Queue").into()));
+    state.seek(ms(7_800));
+    assert_eq!(why(&state)[..2], ["You crash Queue", "Ana's request to place order 1 has an unknown outcome"]);
+}
+
+#[test]
+fn raft_blames_no_request_or_election_on_a_cut_to_a_server_that_was_down_already() {
+    for (at, event) in [(6_000, "gives up"), (8_000, "becomes candidate")] {
+        let state = playground("raft");
+        crash(&state, &["D", "B", "C"]);
+        act(&state, 2_100, Action::Isolate(server(&state, "D").into()));
+        state.seek(ms(at));
+        let answer = state.short_answer(state.event_to_explain(None).unwrap());
+        let steps: Vec<String> = answer.events.iter().map(|event| state.tell(&event.text)).collect();
+        assert_eq!(steps[..3], ["You crash D", "You crash B", "You crash C"], "{steps:?}");
+        assert!(steps[3].contains(event), "{steps:?}");
+    }
+}
+
+#[test]
 fn why_explains_the_trouble_of_the_other_clients_too() {
     let state = lab_named("the-rename");
     act(&state, 1_000, cut_from_client(&state, "Plan", 1));
