@@ -170,8 +170,11 @@ impl ServiceWording {
             }
             _ if !news.other_trouble.is_empty() => self.other_trouble(news),
             (_, Some(other)) => {
-                let goes_on = say!(service_also_goes_on, "{what} go on", what = topic_of(other).what);
-                let goes_on = if news.may_read_stale { say!("{goes_on}, but may be stale") } else { goes_on };
+                let goes_on = if news.may_read_stale {
+                    say!("[reads] go on, but may be stale")
+                } else {
+                    say!(service_also_goes_on, "{what} go on", what = topic_of(other).what)
+                };
                 followed_by(goes_on, self.searching(news))
             }
             (ServiceState::Unknown, _) if !news.spared.is_empty() => {
