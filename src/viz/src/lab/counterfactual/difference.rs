@@ -221,27 +221,32 @@ impl<'a> Runs<'a> {
             let is_comparable = figure.figure.has_statement() == usual.figure.has_statement();
             let values = || namesakes.iter().flatten().map(|other| other.value());
             let is_in_range = (values().min()?..=values().max()?).contains(&figure.value());
-            let is_good_news = match (figure.kind == FigureKind::Harm, usual.kind == FigureKind::Harm) {
-                (false, false) => (figure.value() < usual.value()) == figure.figure.is_cost(self.vocabulary),
-                (true, true) => figure.value().abs() < usual.value().abs(),
-                (is_harm, _) => !is_harm,
-            };
-            // A run that has broken a promise is no measure of what could have been had.
-            let is_fair = if self.has_come_to_nothing(figure) {
-                !self.has_only_resumed()
-            } else if is_good_news {
-                self.admits_good_news()
-            } else {
-                self.saved_promise().is_none() && !self.has_only_resumed()
-            };
-            let is_told = is_comparable && !is_in_range && is_fair;
+            let is_told = is_comparable && !is_in_range && self.is_fair_comparison(figure, usual);
             (is_told && self.is_clear_difference(figure, usual))
                 .then(|| Difference::Figure { figure: figure.clone(), baseline: usual.value() })
         })
     }
 
-    /// Whether a run that has had trouble has none of what the story is there to produce. That is bad news even if the
-    /// baseline produces too much.
+    fn is_fair_comparison(&self, figure: &StoryFigure, usual: &StoryFigure) -> bool {
+        if self.is_good_news(figure, usual) {
+            return self.admits_good_news();
+        }
+        // A run that has broken a promise is no measure of how much could have been had, only that something could.
+        let is_measure = self.saved_promise().is_none() || self.has_come_to_nothing(figure);
+        is_measure && !self.has_only_resumed()
+    }
+
+    fn is_good_news(&self, figure: &StoryFigure, usual: &StoryFigure) -> bool {
+        match (figure.kind == FigureKind::Harm, usual.kind == FigureKind::Harm) {
+            (false, false) => (figure.value() < usual.value()) == figure.figure.is_cost(self.vocabulary),
+            (true, true) => figure.value().abs() < usual.value().abs(),
+            (true, false) => false,
+            // Nothing at all is no cure for too much.
+            (false, true) => !self.has_come_to_nothing(figure),
+        }
+    }
+
+    /// Whether a run that has had trouble has none of what the story is there to produce.
     fn has_come_to_nothing(&self, StoryFigure { figure, kind }: &StoryFigure) -> bool {
         let is_product = figure.is_of_lab && *kind != FigureKind::Harm && !figure.is_cost(self.vocabulary);
         is_product && figure.value == 0 && !self.report.news.is_calm()
