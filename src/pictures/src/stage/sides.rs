@@ -103,7 +103,7 @@ fn words_along_cut(pic: &Picture, side: &Side) -> (Vec<(String, String)>, bool) 
     };
     let unit = if nodes.iter().all(is_replica) { "" } else { &pic.voice().label(&say!(" [replicas]")) };
     let logs = nodes.iter().filter(counts);
-    let up = logs.clone().filter(|node| node.status == Status::Up && side.members.contains(&node.id)).count();
+    let (up, is_running) = (running_count(side, logs.clone()), running_count(side, nodes.iter()) > 0);
     // Where servers hold values, what a side can do depends on the operation, and on reaching the server that decides.
     let decider = pic.snapshot.leader().filter(|_| pic.replicas.as_ref().is_some_and(ReplicaScene::has_values));
     if let Some(decider) = decider {
@@ -112,7 +112,7 @@ fn words_along_cut(pic: &Picture, side: &Side) -> (Vec<(String, String)>, bool) 
         let role = pic.voice().word(&decider.role_name.to_ascii_lowercase());
         let wordings = match (is_needed, is_cut_off) {
             (_, true) => uncounted(&[&["cannot reach the ", &role].concat(), "cut off"]),
-            (false, _) if running_count(pic, side) > 0 => {
+            (false, _) if is_running => {
                 uncounted(&[&pic.voice().label(&say!("this side accepts [writes] on its own")), "writes on its own"])
             }
             _ => Vec::new(),
@@ -133,7 +133,7 @@ fn words_along_cut(pic: &Picture, side: &Side) -> (Vec<(String, String)>, bool) 
     // Without votes, the size of a side doesn't decide what it can do.
     let wordings = if up > 0 && view.has_leaders && !view.elects_by_vote {
         if able.is_empty() { Vec::new() } else { uncounted(&[&["this side ", able].concat(), able]) }
-    } else if running_count(pic, side) > 0 && (up > 0 || !unit.is_empty()) {
+    } else if is_running && (up > 0 || !unit.is_empty()) {
         let count = format!("{up} of {}", logs.count());
         [[&count, unit, " "].concat(), count + " ", String::new()].map(|count| (count, able.to_owned())).to_vec()
     } else {
@@ -153,16 +153,16 @@ fn availability<'a>(pic: &'a Picture, side: &Side) -> Option<&'a PartitionAvaila
     span.sides.iter().find(|known| known.members == side.members)
 }
 
-fn running_count(pic: &Picture, side: &Side) -> usize {
-    side.members.iter().filter(|id| pic.snapshot.node(**id).is_some_and(|node| node.status == Status::Up)).count()
+/// Counts those of some servers that are on a side and running.
+fn running_count<'a>(side: &Side, servers: impl Iterator<Item = &'a NodeView>) -> usize {
+    servers.filter(|node| node.status == Status::Up && side.members.contains(&node.id)).count()
 }
 
 /// Counts a side's running servers. Learners and spare servers are left out.
 fn voter_count_text(pic: &Picture, side: &Side) -> String {
     let nodes = &pic.snapshot.view.nodes;
     let voters = || nodes.iter().filter(|node| pic.snapshot.is_voter(node.id));
-    let up = voters().filter(|node| node.status == Status::Up && side.members.contains(&node.id)).count();
-    let all = voters().count();
+    let (up, all) = (running_count(side, voters()), voters().count());
     format!("{up} of {all}{}", if all < nodes.len() { " voters" } else { "" })
 }
 
