@@ -7,6 +7,13 @@ use sim::Action;
 use super::cases::{sentence_at, server};
 use super::reader::{act, crash, cut, cut_from_client, playground, slow, why, with_crashes, with_isolations};
 use super::{effect, lab_named, lab_numbered};
+use crate::lab::short_answer::ShortAnswer;
+use crate::lab::state::LabState;
+
+/// Returns the events of an answer, in the lab's words.
+fn told(state: &LabState, answer: &ShortAnswer) -> Vec<String> {
+    answer.events.iter().map(|event| state.tell(&event.text)).collect()
+}
 
 #[test]
 fn one_of_several_machines_doesnt_get_all_the_blame() {
@@ -199,7 +206,7 @@ fn a_crash_isnt_blamed_for_which_node_a_stalled_one_suspects() {
     let state = with_crashes("the-accuser", &[(8_660, "n17"), (10_715, "n28"), (13_107, "n31")]);
     state.seek(ms(25_200));
     let answer = state.short_answer(state.event_to_explain(None).unwrap());
-    let steps: Vec<String> = answer.events.iter().map(|event| state.tell(&event.text)).collect();
+    let steps = told(&state, &answer);
     assert!(steps[0].starts_with("n25 stalls") && steps[1].starts_with("n25 suspects"), "{steps:?}");
     assert_eq!(answer.conclusion, None);
 }
@@ -228,7 +235,7 @@ fn raft_blames_no_request_or_election_on_a_cut_to_a_server_that_was_down_already
         act(&state, 2_100, Action::Isolate(server(&state, "D").into()));
         state.seek(ms(at));
         let answer = state.short_answer(state.event_to_explain(None).unwrap());
-        let steps: Vec<String> = answer.events.iter().map(|event| state.tell(&event.text)).collect();
+        let steps = told(&state, &answer);
         assert_eq!(steps[..3], ["You crash D", "You crash B", "You crash C"], "{steps:?}");
         assert!(steps[3].contains(event), "{steps:?}");
     }
