@@ -19,7 +19,10 @@ const SCRIPTED: [&str; 2] = ["scripts", "ownraft"];
 /// The growth in bytes per event that comes from vectors doubling their capacity.
 const TOLERANCE: i64 = 30;
 
-/// The events in a run before its length is doubled.
+/// The events before the first half. A cluster that has no leader yet stores nothing, so these can be cheaper.
+const WARM_UP: usize = 4_000;
+
+/// The events in each of the two halves that are compared.
 const HALF: usize = 16_000;
 
 fn busy_clients(op_kinds: &[OpKind], every: Span) -> Vec<ClientConfig> {
@@ -67,8 +70,9 @@ fn the_second_half_of_a_run_needs_no_more_uncounted_memory_than_the_first() {
         for (seed, (nth, op_kinds)) in seeds(10).flat_map(|seed| (0..).zip(WORKLOADS).map(move |it| (seed, it))) {
             let number = 5 * seed + nth;
             let mut run = busy_scenario(protocol.name(), number, op_kinds, number % 2 == 1).start().unwrap();
-            let halves = [HALF, 2 * HALF].map(|events| uncounted_bytes_per_event(&mut run, events));
-            let [Some(first), Some(second)] = halves else { continue };
+            let ends = [WARM_UP, WARM_UP + HALF, WARM_UP + 2 * HALF];
+            let stretches = ends.map(|events| uncounted_bytes_per_event(&mut run, events));
+            let [_warm_up, Some(first), Some(second)] = stretches else { continue };
             measured += 1;
             if second > first.max(0) + TOLERANCE {
                 too_fast.push(format!("{} {number} {op_kinds:?}: {first}, then {second} bytes", protocol.name()));
