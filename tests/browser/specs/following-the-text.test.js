@@ -33,6 +33,7 @@ describe('following the text', () => {
 
       await plate.press('ask-why');
       const note = plate.root.locator('.why-note');
+      await note.waitFor();
       const causes = await note.locator('li').allTextContents();
       assert.ok(causes.length >= 2 && causes.length <= 5, causes.join('\n'));
       assert.match(causes.at(-1), /Ana.*payment of 30/, 'the cause comes first, all in the words of the lesson');
