@@ -19,7 +19,7 @@ const SCRIPTED: [&str; 2] = ["scripts", "ownraft"];
 /// The growth in bytes per event that comes from vectors doubling their capacity.
 const TOLERANCE: i64 = 30;
 
-/// The events before the first half. A cluster that has no leader yet stores nothing, so these can be cheaper.
+/// The events before the first half. They are left out, since a run can be cheaper while its cluster starts.
 const WARM_UP: usize = 4_000;
 
 /// The events in each of the two halves that are compared.
